@@ -129,6 +129,17 @@ describe('a summary', () => {
     expect(summary(saved('second-loss'))).not.toContain('A dead host')
   })
 
+  it('says why an upgrade has stalled', () => {
+    const upgradeStrategy = { minimumHealthCapacity: 0.5, maximumOverCapacity: 0 }
+    const healthChecks = [{ protocol: 'HTTP', portIndex: 0, intervalSeconds: 5, timeoutSeconds: 2 }]
+    const app = submit(5000, { id: '/web', instances: 2, upgradeStrategy, healthChecks })
+    const update = act(30_000, 'updateApp', { app: { id: '/web', cmd: './serve --v2' } })
+    const frameworks = [{ id: 'marathon', kind: 'marathon', asImplemented: true }]
+    expect(summary({ ...cluster([app, update]), frameworks })).toContain(
+      'its upgrade may start no extra instance, and stops no old one',
+    )
+  })
+
   it('quotes a refusal once', () => {
     const text = summary(saved('upgrade-took', { 2: act(45_000, 'scaleApp', { app: '/web', instances: 2 }) }))
     expect(text).toContain("App is locked by one or more deployments. | Override with the option '?force=true'.")
