@@ -103,6 +103,16 @@ test.describe('in the story', () => {
     expect(new Set(places).size).toBe(1)
   })
 
+  test('Escape closes the explanation, and the address follows Play', async ({ page }) => {
+    const opening = new Opening(page)
+    await opening.open('#/story/10')
+    await opening.button('more').click()
+    await page.keyboard.press('Escape')
+    await expect(opening.button('more')).toHaveAttribute('aria-expanded', 'false')
+    await opening.button('play').click()
+    await expect(page).toHaveURL(/#\/story\/(12|end)$/)
+  })
+
   test('the browser’s Back leaves it, and a link opens one of its steps', async ({ page }) => {
     const opening = new Opening(page)
     await opening.open()
