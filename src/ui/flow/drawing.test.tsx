@@ -190,3 +190,11 @@ it('an exported arrow counts only the tasks of its own host', () => {
   expect(launches.length).toBeGreaterThan(1)
   expect(launches.reduce((sum, [, count = '1']) => sum + Number(count), 0)).toBe(6)
 })
+
+it('draws no row that a lesson hides', async () => {
+  const app = await pageAt(170_000, [{ atMs: 36_000, do: 'powerOff', agent: 'agent-1' }])
+  const { rows } = flowSheetOf(playbackMoment(app.store.getState()))
+  const hiddenUntil = rows.findLast(({ kind }) => kind === 'ping').stop
+  const pingsWith = (change) => drawOnPhone(app, 3000, [change])('[data-kind=ping]')
+  expect([pingsWith({}).length > 0, pingsWith({ hiddenUntil })]).toEqual([true, []])
+})

@@ -28,6 +28,8 @@ export interface Scene {
   readonly selected: FlowRow | undefined
   /** The rows up to this record fade: they belong to a lesson's earlier parts, or precede the last action. */
   readonly earlierUntil?: number
+  /** A lesson hides the rows up to this record. */
+  readonly hiddenUntil?: number
 }
 
 /** What goes on reaches at least this far beyond the view, so that the sheet can move without being drawn again. */

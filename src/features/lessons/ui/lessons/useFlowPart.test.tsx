@@ -130,6 +130,11 @@ it('offers no action on a task between exercises', async () => {
   expect(screen.queryByRole('button', { name: /^Kill/ })).not.toBeNull()
 })
 
+it('hides the rows that the first part’s callouts stood in for', async () => {
+  const { branch } = await openAt(DEMO, 1)
+  expect(flowLessonStore.getState().hiddenUntil).toBe(branch().trace.ordinalAt(DEMO.parts[0].moment.atMs))
+})
+
 it('fades the rows that set up the first part', async () => {
   const { branch } = await openAt(withParts({ moment: { atMs: 61_000 } }, {}), 0)
   const powerOff = DEMO.scenario.actions.find((action) => action.do === 'powerOff')

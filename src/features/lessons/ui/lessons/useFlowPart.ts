@@ -79,6 +79,8 @@ export function useFlowSheet(lesson: Lesson, progress: LessonProgress, place: Pa
   const isShown = useOpenPanels(({ answer, isAtEnding }) => !answer?.from && !isAtEnding) && isAtMoment
   const { callouts = [], showsResult = false } = lesson.parts[progress.part] as Part
   const earlierUntil = useSession((session) => earlierUntilOf(lesson, progress, place, session))
+  // Callouts stand in for the first part's rows, which therefore do not turn up later, unexplained.
+  const hiddenUntil = (lesson.parts[0]?.callouts?.length ? progress.partPositions[0]?.stop?.ordinal : null) ?? -1
   const isAtResult = isShown && showsResult
   const action = isShown ? nextScriptedAction(lesson, progress) : null
   const labels = isShown
@@ -87,10 +89,10 @@ export function useFlowSheet(lesson: Lesson, progress: LessonProgress, place: Pa
   // The card renders at each move of the cursor, and Flow must not follow unless something has changed.
   useLayoutEffect(() => {
     const shown = flowLessonStore.getState()
-    const before = [shown.earlierUntil, shown.isAtResult, shown.callouts, shown.next?.action ?? null]
-    if (sameJson(before, [earlierUntil, isAtResult, labels, action])) return
+    const before = [shown.earlierUntil, shown.hiddenUntil, shown.isAtResult, shown.callouts, shown.next?.action ?? null]
+    if (sameJson(before, [earlierUntil, hiddenUntil, isAtResult, labels, action])) return
     const next = action && { action, press: () => void advanceLesson(app) }
-    flowLessonStore.setState({ earlierUntil, isAtResult, callouts: labels, next })
+    flowLessonStore.setState({ earlierUntil, hiddenUntil, isAtResult, callouts: labels, next })
   })
   useLayoutEffect(() => () => flowLessonStore.setState(flowLessonStore.getInitialState()), [])
 }
