@@ -50,6 +50,9 @@ test.describe('lesson 1', () => {
     await expect(mesoscope.dialog.getByRole('searchbox')).toBeFocused()
     await page.keyboard.type(mesoscope.word('command.learn'))
     await page.keyboard.press('Enter')
+    await expect(mesoscope.dialog.locator('[data-lesson=demo] [data-first]')).toBeFocused()
+    await page.keyboard.press('Tab') // The demo's handout.
+    await page.keyboard.press('Tab')
     await expect(lesson.beginButton).toBeFocused()
     await page.keyboard.press('Enter')
     for (let step = 0; step < LAST; step += 1) {

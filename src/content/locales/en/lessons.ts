@@ -94,8 +94,10 @@ export default {
   'ending.challenge': 'Challenge: {title}',
   'ending.courseEnd': 'You have finished the course.',
   'ending.challengeLeft': 'One challenge completes the course.',
-  'ending.quoted': '“{title}”',
-  'ending.courseLeft': 'Lessons left in the course: {list}.',
+  'ending.courseLeft': {
+    one: '{count} lesson of the course is left.',
+    other: '{count} lessons of the course are left.',
+  },
   'learn.decide': 'Now you decide',
   'learn.decide.text': 'Answer an offer as the scheduler, then be the allocator.',
   'ending.noTakeaways': 'End of the lesson',

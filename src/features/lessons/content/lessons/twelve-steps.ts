@@ -288,7 +288,7 @@ export const TWELVE_STEPS = lesson({
       '提交只是保存了应用，有合适的邀约它才会运行。',
     ),
   ],
-  next: { setting: 'cpus', challenge: 'half-the-cluster-free' },
+  next: { setting: 'cpus' },
   review: [
     {
       text: both(

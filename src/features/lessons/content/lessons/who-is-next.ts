@@ -220,7 +220,7 @@ export const WHO_IS_NEXT = lesson({
     ),
     both('A weight changes who is next. It never kills a task.', '权重改变的是先后次序，不会终止任务。'),
   ],
-  next: { setting: 'weight:B', challenge: 'many-idle-one-hungry' },
+  next: { setting: 'weight:B' },
   review: [
     {
       text: both(

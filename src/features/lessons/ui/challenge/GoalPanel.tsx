@@ -9,7 +9,7 @@ import { isSampleSolution, openSampleSolution } from '#features/lessons/store/le
 import type { Lesson } from '#model/lesson/document.ts'
 import type { Goal } from '#model/lesson/goal.ts'
 import type { LessonText } from '#model/lesson/text.ts'
-import { explainedGoal, unsolvedGoal } from '#store/session/lessonStores.ts'
+import { explainedGoal, isGoalSolved, unsolvedGoal } from '#store/session/lessonStores.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { canUndoOrRedo } from '#store/session/undo.ts'
 import { type ReactNode, type Ref, useEffect, useRef, useState } from 'react'
@@ -151,6 +151,17 @@ function useHelp(goal: Goal, hasSolved: boolean, openSolution: () => void) {
   return { shown, nextLabel, revealNext }
 }
 
+function usePublishedVerdict(unsolved: Goal | null, isSolved: boolean): void {
+  useEffect(() => {
+    unsolvedGoal.setState(unsolved, /* replace */ true)
+    isGoalSolved.setState(isSolved)
+    return () => {
+      unsolvedGoal.setState(null, /* replace */ true)
+      isGoalSolved.setState(false)
+    }
+  }, [unsolved, isSolved])
+}
+
 function AttemptButtons(): ReactNode {
   const { t } = useWords('challenge')
   const canUndo = useSession((session) => canUndoOrRedo(session, 'undo'))
@@ -177,10 +188,7 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
   useMarkedDecline(failed?.action?.atMs)
   const outcome = result.isPlaying ? 'checking' : attempt.outcome
   const isSolved = outcome === 'solved'
-  useEffect(() => {
-    unsolvedGoal.setState(verdict?.solved === false ? goal : null, /* replace */ true)
-    return () => unsolvedGoal.setState(null, /* replace */ true)
-  }, [goal, verdict])
+  usePublishedVerdict(verdict?.solved === false ? goal : null, isSolved)
   const sample = useSampleSolution({ lesson, goal }, attempt)
   const panel = useOpeningFocus(lesson)
   const help = useHelp(goal, isSolved || sample.goBack !== null, sample.open)

@@ -1,5 +1,4 @@
 /** At the end of the course: what is left of it, and a button that copies the answers of all its lessons. */
-import { documentText } from '#content/locales/documentText.ts'
 import { loadCourse } from '#features/lessons/content/lessons/index.ts'
 import { courseResultText } from '#features/lessons/store/learning/courseResult.ts'
 import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
@@ -13,18 +12,16 @@ import styles from './ending.module.css'
 
 export function CourseResult(): ReactNode {
   const words = useWords('lessons')
-  const { t, list, lang } = words
+  const { t } = words
   const learning = useStore(learnerProgressStore(useApp()))
   const course = useResolved(loadCourse)
   if (!course) return null
   const open = course.filter(({ id, parts }) => !isFinished(progressStateOf(parts.length, learning.lessons[id])))
-  const lessonsLeft = open
-    .filter(({ difficulty }) => !difficulty)
-    .map(({ title }) => t('ending.quoted', { title: documentText(title, lang) }))
+  const count = open.filter(({ difficulty }) => !difficulty).length
   const whenNoneLeft = t(open.length === 0 ? 'ending.courseEnd' : 'ending.challengeLeft')
   return (
     <div className={styles.line} data-course-result>
-      <p>{lessonsLeft.length > 0 ? t('ending.courseLeft', { list: list(lessonsLeft) }) : whenNoneLeft}</p>
+      <p>{count > 0 ? t('ending.courseLeft', { count }) : whenNoneLeft}</p>
       <CopyButton label={t('ending.copy')} text={() => courseResultText(words, course, learning)} />
     </div>
   )

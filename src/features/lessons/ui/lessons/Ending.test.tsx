@@ -84,7 +84,7 @@ it('lists and copies the first answers in a trainer’s own lesson', async () =>
   ])
 })
 
-it('copies the whole course at its last ending, and names the lessons that are left', async () => {
+it('copies the whole course at its last ending, and counts the lessons that are left', async () => {
   const { app, user } = await showEnding(WHO_IS_NEXT)
   const finished = course.slice(0, -1).filter(({ id }) => id !== 'upgrade')
   const recordOf = ({ parts }: Lesson) => ({
@@ -94,7 +94,7 @@ it('copies the whole course at its last ending, and names the lessons that are l
   })
   const lessons = Object.fromEntries(finished.map((lesson) => [lesson.id, recordOf(lesson)]))
   act(() => learnerProgressStore(app).setState({ lessons }))
-  await screen.findByText(/^Lessons left in the course: “Upgrade[^”]*”\.$/)
+  await screen.findByText('1 lesson of the course is left.')
   const text = await copiedResult(user)
   for (const { question } of finished.flatMap(({ parts }) => parts).filter((part) => part.question))
     expect(text).toContain(question.text.en)

@@ -1,9 +1,10 @@
 // @vitest-environment happy-dom
 import { act, screen } from '@testing-library/react'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { TERMS } from '#content/glossary/terms.ts'
 import { TWO_ACKNOWLEDGEMENTS } from '#features/lessons/content/lessons/two-acknowledgements.ts'
+import { GOAL_LESSON } from '#features/lessons/store/learning/goalLesson.fixture.ts'
 import { beginLesson } from '#features/lessons/store/learning/lessonOpening.ts'
 import type { Part } from '#model/lesson/document.ts'
 import { renderInApp } from '#ui/render.fixture.tsx'
@@ -37,4 +38,13 @@ it('gives no hint about the controls in a presentation', async () => {
 it('names a term once if it is the same in both languages', async () => {
   await renderInApp(<TermList terms={TERMS.filter(({ id }) => id === 'cpus')} isBilingual />)
   expect((await screen.findByText(/^cpus/)).textContent.trim()).toBe('cpus')
+})
+
+it('shows a part after a goal only once it is fitted to the run', async () => {
+  const { app, work } = await renderInApp(<LessonRunner lesson={GOAL_LESSON} />)
+  vi.spyOn(app.workers, 'ask').mockReturnValue(new Promise(() => undefined))
+  act(() => void beginLesson(app, GOAL_LESSON, { part: 2 }))
+  act(work)
+  await screen.findByText(/^Loading/)
+  expect(screen.queryByText('Done.')).toBeNull()
 })
