@@ -6,15 +6,15 @@ import { BUILT_IN } from './index.ts'
 
 type PublicValues = ReadonlySet<string>
 
-/** The built-in lessons load on demand, so the names that their tasks wait for are listed here. */
-const NAMES_IN_LESSONS = ['RELEASE']
+/** The built-in lessons load on demand, so the values that only they have are listed here. */
+const VALUES_IN_LESSONS = ['RELEASE', '/ready', './reload.sh']
 
 let known: PublicValues | null = null
 /** Cached because the page redacts at every move of the cursor. Documents are immutable. */
 const CACHE = new WeakMap<PublicValues, WeakMap<ScenarioDocument, Redacted>>()
 
 export function builtInValues(): PublicValues {
-  known ??= new Set([...replaceableValues(BUILT_IN.map(({ document }) => document)), ...NAMES_IN_LESSONS])
+  known ??= new Set([...replaceableValues(BUILT_IN.map(({ document }) => document)), ...VALUES_IN_LESSONS])
   return known
 }
 

@@ -30,7 +30,7 @@ export const DUPLICATE = lesson({
     actions: [
       submitApp(3000, {
         id: '/mailer',
-        cmd: './send-bills',
+        cmd: './serve',
         cpus: 2,
         mem: 2048,
         // Otherwise the learner's edit would itself run two instances for a moment.

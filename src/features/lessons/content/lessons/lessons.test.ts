@@ -28,6 +28,7 @@ import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { withAction } from '#model/scenario/edit.ts'
+import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { CHALLENGES } from '../gallery/lessons.ts'
 import { CLAIMS, evidenceOf } from './claims.fixture.ts'
 import { arrived, taskStateSeenBy } from './events.ts'
@@ -101,6 +102,11 @@ describe.each(lessons)('lesson $id', (lesson) => {
       expect(en).not.toMatch(/\p{Script=Han}/u)
       expect(zh).toMatch(/\p{Script=Han}/u)
     }
+  })
+
+  // With a placeholder, a link would open a run that the lesson does not describe.
+  it('has nothing that a link redacts', () => {
+    expect(redactForSharing(lesson.scenario).replaced).toEqual([])
   })
 
   it('explains every answer and every review question', () => {

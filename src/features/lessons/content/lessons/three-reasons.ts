@@ -31,7 +31,7 @@ export const THREE_REASONS = lesson({
       { id: 'reports', kind: 'hoarder', role: 'reports', startAtMs: 65_000 },
     ],
     actions: [
-      submitApp(10_000, { id: '/db', cmd: './db', cpus: 1, mem: 6144 }),
+      submitApp(10_000, { id: '/db', cmd: './serve', cpus: 1, mem: 6144 }),
       { atMs: 20_000, do: 'updateApp', framework: 'marathon', app: { id: '/db', mem: 2048 }, force: true },
       submitApp(35_000, {
         id: '/web',
@@ -42,9 +42,9 @@ export const THREE_REASONS = lesson({
         constraints: [['hostname', 'UNIQUE']],
       }),
       { atMs: 48_000, do: 'addAgent', agent: host('agent-3', 3) },
-      submitApp(70_000, { id: '/api', cmd: './api', cpus: 1, mem: 512, instances: 3, ...FIXED_PORT }),
+      submitApp(70_000, { id: '/api', cmd: './serve', cpus: 1, mem: 512, instances: 3, ...FIXED_PORT }),
       { atMs: 90_000, do: 'teardown', framework: 'reports' },
-      submitApp(105_000, { id: '/admin', cmd: './admin', cpus: 1, mem: 512, ...FIXED_PORT }),
+      submitApp(105_000, { id: '/admin', cmd: './serve', cpus: 1, mem: 512, ...FIXED_PORT }),
     ],
   },
   view: { figure: 'flow' },

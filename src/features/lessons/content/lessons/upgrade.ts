@@ -50,7 +50,7 @@ export const UPGRADE = lesson({
       { atMs: 30_000, ...release('may') },
       { atMs: 60_000, ...release('june', { cmd: 'exit 1' }) },
       { atMs: 80_000, do: 'cancelDeployment', framework: 'marathon', app: '/shop' },
-      submitApp(110_000, { id: '/search', cmd: './search', cpus: 2, mem: 2048, instances: 2 }),
+      submitApp(110_000, { id: '/search', cmd: './serve', cpus: 2, mem: 2048, instances: 2 }),
     ],
   },
   view: { figure: 'flow' },
