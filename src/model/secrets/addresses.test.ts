@@ -32,6 +32,8 @@ it.each([
   ['/v2/tasks/delete', '/v2/tasks/delete'],
   ['/v2/apps/web;session=x', '/v2/apps/web redacted-1'],
   ['/v2/leader/token', '/v2/redacted-1'],
+  ['/v2/apps/https://ann:pw@files.example/a', '/v2/apps/ redacted-1'],
+  ['/v2/pods/shop/https://files.example/token', '/v2/pods/shop/ redacted-1'],
 ])('the request %s becomes %s', (path, expected) => expect(REQUEST_PATH.clean(path, fresh())).toBe(expected))
 
 it('replaces only the URL of a title', () => {

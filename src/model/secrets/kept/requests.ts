@@ -22,7 +22,8 @@ export const QUERY: ReadonlyMap<string, TextRule> = new Map([
   ['host', KEEP],
 ])
 
-const ROUTE_WITH_ID = /^\/v2\/(?:apps|pods|groups|queue|deployments)\/[\w.:/-]*/
+/** An id ends where a URL begins. */
+const ROUTE_WITH_ID = /^\/v2\/(?:apps|pods|groups|queue|deployments)\/(?:(?![^/]*:\/\/)[\w.:/-])*/
 const OTHER_ROUTE = /^\/(?:v2\/(?:(?:apps|pods|groups|tasks\/delete|leader|info|events)\/?$)?)?/
 
 /** `/v2/other/x` becomes `/v2/redacted-1`. Text after an id is set off by a space, so that the id stays invalid. */
