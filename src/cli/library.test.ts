@@ -1,6 +1,9 @@
 // @module-tag long
+import { decodeLink } from '#model/link/decode.ts'
+import { locatePosition } from '#model/link/moment.ts'
 import { MARKER, SECRET_APP, SECRET_DOCKER_APP } from '#model/secrets/secrets.fixture.ts'
 import { describe, expect, it } from 'vitest'
+import { inflate } from './deflate.ts'
 import { simulate } from './library.ts'
 
 const SCENARIO = {
@@ -49,6 +52,15 @@ describe('the chapters, which are shared as pictures,', () => {
     expect(text).toContain('registry.example/worker')
     expect(text).not.toContain(MARKER)
   })
+})
+
+it('a link to a request to an unknown route finds its record without naming it', async () => {
+  const request = { atMs: 3000, do: 'request', framework: 'marathon', method: 'POST', path: `/v2/${MARKER}` }
+  const run = simulate(withActions(request), { untilMs: 4000 })
+  const { i } = run.ofType('sent').find(({ name }) => name.includes(MARKER))
+  const link = await decodeLink(await run.link(i), inflate, () => undefined)
+  expect(JSON.stringify(link)).not.toContain(MARKER)
+  expect(locatePosition(simulate(link.scenario.document).trace, link.position)).toEqual({ ordinal: i, how: 'same' })
 })
 
 describe('the arguments of the library', () => {

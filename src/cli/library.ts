@@ -10,7 +10,7 @@ import { attributeFlagWarnings } from '#model/warnings/attributes.ts'
 import { scenarioWarnings } from '#model/warnings/scenario.ts'
 import type { Warning } from '#model/warnings/warning.ts'
 import { BUILT_IN } from '#content/scenarios/index.ts'
-import { redactForSharing } from '#content/scenarios/redaction.ts'
+import { redactForSharing, redactPosition } from '#content/scenarios/redaction.ts'
 import { jsonLine, recordAt } from '#model/trace/decode.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import { positionOf } from '#model/link/moment.ts'
@@ -184,7 +184,8 @@ export class Simulation {
   async link(i?: number, options: { readonly redact?: boolean } = {}): Promise<string> {
     checkOptions(options, ['redact'], 'boolean')
     const document = options.redact === false ? this.scenario : redactForSharing(this.scenario).document
-    const position = i === undefined ? null : positionOf(this.trace, this.record(i).i)
+    const position =
+      i === undefined ? null : redactPosition(positionOf(this.trace, this.record(i).i), this.scenario, document)
     const link = await encodeLink({ document, position }, deflate)
     if (!link.ok) throw new RangeError(link.error.message)
     return link.value

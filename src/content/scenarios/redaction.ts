@@ -1,5 +1,7 @@
 /** Redacts possible secrets from a scenario before it is shared. Values of built-in scenarios are public, and stay. */
 import { getOrAdd } from '#base/collections.ts'
+import { sameJson } from '#base/json.ts'
+import type { LinkPosition } from '#model/link/types.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { redact, type Redacted, redactVersions, replaceableValues } from '#model/secrets/redact.ts'
 import { BUILT_IN } from './index.ts'
@@ -29,6 +31,23 @@ export function redactTogether(
   publicValues = builtInValues(),
 ): readonly ScenarioDocument[] {
   return redactVersions(documents, publicValues)
+}
+
+function requestPathsOf({ actions = [] }: ScenarioDocument): readonly string[] {
+  return actions.filter((action) => action.do === 'request').map(({ path }) => path)
+}
+
+/**
+ * A position in the run of `original`, for a link to `shared`. A request to an unknown route is named after its path,
+ * which the position's name and checksum would give away.
+ */
+export function redactPosition(
+  position: LinkPosition,
+  original: ScenarioDocument,
+  shared: ScenarioDocument,
+): LinkPosition {
+  const hasSameNames = sameJson(requestPathsOf(original), requestPathsOf(shared))
+  return hasSameNames ? position : { ...position, name: '', checksum: null }
 }
 
 /** Redacts an action that is not in a scenario yet. */

@@ -10,8 +10,7 @@
  * - `lesson`: the guided lesson that is playing. Its `source` is the id of a built-in lesson, or a whole custom lesson.
  */
 import { must } from '#base/assert.ts'
-import { sameJson } from '#base/json.ts'
-import { redactForSharing, redactTogether } from '#content/scenarios/redaction.ts'
+import { redactForSharing, redactPosition, redactTogether } from '#content/scenarios/redaction.ts'
 import { memoizePerTrace } from '#derive/trace/perTrace.ts'
 import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { TraceChecksums } from '#model/link/checksum.ts'
@@ -88,14 +87,8 @@ function isCustomLesson(lesson: LinkParts['lesson']): lesson is LinkLesson<Lesso
 function withDocuments(parts: LinkParts, [own, other]: readonly ScenarioDocument[]): LinkParts {
   const compared = parts.compared && other ? { ...parts.compared, document: other } : null
   const document = must(own, 'a link has a document')
-  // A request to an unknown route is named after its path, which the position's name and checksum would give away.
-  const hasSameNames = sameJson(requestPathsOf(document), requestPathsOf(parts.document))
-  const position = parts.position && !hasSameNames ? { position: { ...parts.position, name: '', checksum: null } } : {}
-  return { ...parts, ...position, document, compared }
-}
-
-function requestPathsOf({ actions = [] }: ScenarioDocument): readonly string[] {
-  return actions.filter((action) => action.do === 'request').map(({ path }) => path)
+  const position = parts.position ? redactPosition(parts.position, parts.document, document) : null
+  return { ...parts, position, document, compared }
 }
 
 /**

@@ -12,7 +12,7 @@ import { Progress } from '#cli/progress.ts'
 import { loadScenarioToRun, parseScenarioOrFail, type LoadedScenario } from '#cli/scenario.ts'
 import { documentToShare, LINK_REDACTION } from '#cli/secrets.ts'
 import { printWarnings } from '#cli/warnings.ts'
-import { redactForSharing } from '#content/scenarios/redaction.ts'
+import { redactForSharing, redactPosition } from '#content/scenarios/redaction.ts'
 import { makePredicate, type Predicate } from '#features/sweep/analysis/predicate.ts'
 import { positionOfHit, shardOf, shrinkHit, runTrial, type Hit, type Shard } from '#features/sweep/analysis/sweep.ts'
 import { TypoFinder } from '#features/sweep/analysis/unknownNames.ts'
@@ -49,7 +49,8 @@ function parametersOf(args: Args, document: ScenarioDocument): readonly Paramete
 async function reportHit({ base }: LoadedScenario, hit: Hit, { flags }: Args): Promise<void> {
   const { seed, at, ordinal: record } = hit
   const { document } = flags.has('no-redact') ? hit : redactForSharing(hit.document)
-  const link = await encodeLink({ document, base, position: positionOfHit(hit) }, deflate)
+  const position = redactPosition(positionOfHit(hit), hit.document, document)
+  const link = await encodeLink({ document, base, position }, deflate)
   await print(`${JSON.stringify({ seed, at, link: link.ok ? link.value : '', record })}\n`)
 }
 

@@ -2,7 +2,7 @@
  * Lists the results of a search over many seeds. A hit is a run that meets the condition; similar hits form a group,
  * which is listed once. Shrinking reduces a hit's scenario to a smaller one that still meets the condition.
  */
-import { redactForSharing } from '#content/scenarios/redaction.ts'
+import { redactForSharing, redactPosition } from '#content/scenarios/redaction.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { HitGroup } from '#features/sweep/store/sweeping.ts'
 import { encodeLink } from '#model/link/encode.ts'
@@ -37,7 +37,8 @@ function CopyLink({ run, seed }: { readonly run: ShownRun; readonly seed: number
     const original = id === null ? undefined : builtIn(id)
     const base = original && id !== null ? { id, document: original } : null
     const { document } = redactForSharing(run.document)
-    const link = await encodeLink({ document, base, position: run.hit.position }, deflate)
+    const position = redactPosition(run.hit.position, run.document, document)
+    const link = await encodeLink({ document, base, position }, deflate)
     setTooLarge(!link.ok)
     return link.ok ? pageUrl + link.value : null
   }
