@@ -6,7 +6,7 @@
  *     'body.env.MODE': '*'      becomes    'body.env.redacted-1': '*'
  */
 import { matchesValue } from '#derive/subjects/recordPattern.ts'
-import type { Answer, HasSubjects, Lesson, Part, Question, RecordPattern } from '#model/lesson/document.ts'
+import type { Answer, HasSubjects, Lesson, Moment, Part, Question, RecordPattern } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 
 /** A string, number or boolean in a document, before and after redaction. */
@@ -61,8 +61,20 @@ function leavesForAction(path: readonly string[], leaves: readonly Leaf[]): read
   return leaves.filter((leaf) => isInAction(leaf) && countCommonKeys(path, leaf) === path.length)
 }
 
+/** A request to an unknown route is named after its path, without a final slash: `POST /v2/other`. */
+function redactName(name: string, leaves: readonly Leaf[]): string {
+  const [, method, wanted] = /^(\w+) (\/.*)$/s.exec(name) ?? []
+  const routeOf = (path: unknown): string => String(path).replace(/\/$/, '')
+  const routes = leavesForAction(['path'], leaves)
+    .filter(({ value }) => matchesValue(wanted, routeOf(value)))
+    .map(({ redactedValue }) => routeOf(redactedValue))
+  return routes.length === 0 || routes.some((route) => matchesValue(wanted, route)) ? name : `${method} ${routes[0]}`
+}
+
 function redactEntry(type: RecordPattern['type'], entry: WhereEntry, leaves: readonly Leaf[]): WhereEntry {
   const [pathText, wanted] = entry
+  if (pathText === 'name' && typeof wanted === 'string' && type !== 'action')
+    return [pathText, redactName(wanted, leaves)]
   // The other fields of records are ids and names, which redaction keeps.
   if (type !== 'action' && !pathText.startsWith('body.')) return entry
   const path = pathText.split('.')
@@ -90,9 +102,11 @@ export function redactPatterns(
   }
   const inSubject = (subject: NonNullable<HasSubjects['subject']>) =>
     subject.kind === 'row' && subject.match ? { ...subject, match: inPattern(subject.match) } : subject
+  const inMoment = (moment: Moment): Moment =>
+    'ordinal' in moment && moment.name ? { ...moment, name: redactName(moment.name, leaves) } : inPattern(moment)
   const inStop = <S extends Part | Answer>(stop: S): S => ({
     ...stop,
-    ...(stop.moment && { moment: inPattern(stop.moment) }),
+    ...(stop.moment && { moment: inMoment(stop.moment) }),
     ...(stop.subject && { subject: inSubject(stop.subject) }),
     ...(stop.subjects && { subjects: stop.subjects.map(inSubject) }),
   })

@@ -10,10 +10,12 @@
  * variants together, and read the actions or the patch back from each redacted variant.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { builtInValues, redactTogether } from '#content/scenarios/redaction.ts'
+import { builtInValues, redactForSharing, redactTogether } from '#content/scenarios/redaction.ts'
+import { matchesValue } from '#derive/subjects/recordPattern.ts'
 import type { Answer, EndingChoice, Lesson, LessonAction, Part, Question, Task } from '#model/lesson/document.ts'
 import type { Goal } from '#model/lesson/goal.ts'
 import { applyPatch, makePatch } from '#model/patch.ts'
+import { pointerParts, valueAt } from '#model/pointer.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { replaceableValues } from '#model/secrets/redact.ts'
@@ -51,16 +53,27 @@ function spellsOut(text: string, value: string): boolean {
   return pieces.slice(1).some((after, index) => !/\w$/.test(pieces[index] ?? '') && !/^\w/.test(after))
 }
 
-function valuesToType({ text, hint = '', solution }: Task): readonly string[] {
+function likelySecretsIn(document: ScenarioDocument): readonly unknown[] {
+  return redactForSharing(document)
+    .replaced.filter(({ isLikelySecret, kind }) => isLikelySecret && kind !== 'name')
+    .map(({ path }) => valueAt(document, pointerParts(path) ?? []))
+}
+
+/** A weak password can be in a text by chance, as in "Restart postgres". So it counts only if the task waits for it. */
+function valuesToType({ text, hint = '', solution, event }: Task, secrets: ReadonlySet<unknown>): readonly string[] {
   const texts = [text, hint].flatMap((one) => (typeof one === 'string' ? one : Object.values(one)))
   const values = replaceableValues([withActions({ version: 1, agents: [], frameworks: [] }, [solution])])
-  return [...values].filter((value) => texts.some((one) => spellsOut(one, value)))
+  const awaited = Object.values(event.where ?? {}).filter((wanted) => wanted !== '*')
+  return [...values]
+    .filter((value) => texts.some((one) => spellsOut(one, value)))
+    .filter((value) => !secrets.has(value) || awaited.some((wanted) => matchesValue(wanted, value)))
 }
 
 /** The learner types what a task's text asks for, as in "Set MODE to fast". Those values stay, as the text does. */
 export function publicValuesOf(lesson: Lesson): ReadonlySet<string> {
   return getOrAdd(PUBLIC_VALUES, lesson, () => {
-    const typed = lesson.parts.flatMap(({ task }) => (task ? valuesToType(task) : []))
+    const secrets = new Set(lessonDocuments(lesson).flatMap(likelySecretsIn))
+    const typed = lesson.parts.flatMap(({ task }) => (task ? valuesToType(task, secrets) : []))
     return new Set([...builtInValues(), ...typed])
   })
 }

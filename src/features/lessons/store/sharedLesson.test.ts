@@ -61,6 +61,31 @@ describe('a lesson of one’s own', () => {
     expect((await played(shared)).partPositions).toEqual((await played(lesson)).partPositions)
   })
 
+  it.each([
+    { type: 'delivered', where: { name: `POST /v2/${MARKER}` } },
+    { type: 'sent', where: { name: `POST /v2/${MARKER}*` } },
+    'recorded by the editor',
+  ])('finds a request to an unknown route without its name: %j', async (pattern) => {
+    const request = { atMs: 3000, do: 'request', framework: 'marathon', method: 'POST', path: `/v2/${MARKER}/` }
+    const withRequest = { ...scenario, actions: [request] }
+    const trace = traceOf({ ...withRequest, untilMs: 4000 })
+    const ordinal = trace.at.findIndex((_, i) => trace.nameAt(i).includes(MARKER))
+    const moment = pattern.type ? pattern : { ordinal, atMs: trace.at[ordinal], name: trace.nameAt(ordinal) }
+    const lesson = { ...lessonOf({ moment }), scenario: withRequest }
+    const shared = await received(lesson)
+    expect(JSON.stringify(shared)).not.toContain(MARKER)
+    expect((await played(shared)).partPositions).toEqual((await played(lesson)).partPositions)
+  })
+
+  it('keeps a password that is a word of a task’s text only if the task waits for it', async () => {
+    const passwordOf = async (where) => {
+      const task = taskOf('Give postgres a new DB_PASSWORD.', { DB_PASSWORD: 'postgres' }, { type: 'action', where })
+      return (await received(lessonOf(task))).parts[0].task.solution.app.env.DB_PASSWORD
+    }
+    expect(await passwordOf({ do: 'updateApp' })).toMatch(/^redacted/)
+    expect(await passwordOf({ 'app.env.DB_PASSWORD': 'postgres' })).toBe('postgres')
+  })
+
   it('keeps the values that a task tells the learner to type, and no others', async () => {
     const event = { type: 'action', where: { 'app.env.MODE': 'quick' } }
     const lesson = lessonOf(taskOf('Set MODE to quick.', { MODE: 'quick', MOD: 'uic' }, event))
