@@ -85,6 +85,7 @@ const ADDRESSES = [
   `${MARKER}/health`,
   `/health/${MARKER}`,
   `/v2/other/${MARKER}`,
+  `/v2/apps/https://ann:${MARKER}@files.example/a`,
 ]
 const IS_ADDRESS = /\/(?:uri|uris\/n|uris\/n\/value|webui_url|path|image|image\/id)$/
 
@@ -157,10 +158,9 @@ function open(document) {
   return app
 }
 
-/** `path`: the place of the marker. A replaced route, or a URL within a name, also changes the names of records. */
-function runOf(document, path) {
+function runOf(document, keepsNames) {
   const { trace } = simulate(parseScenario(document).value)
-  if (path !== '/actions/n/path' && !isListed(path)) return checksumOf(trace, trace.count - 1)
+  if (keepsNames) return checksumOf(trace, trace.count - 1)
   return Array.from({ length: trace.count }, (_, i) => `${trace.at[i]} ${trace.typeOf(i)}`).join()
 }
 
@@ -169,8 +169,10 @@ const REDACTED_RUNS = new Map()
 
 function expectSameRun({ path, text, value }) {
   const { document } = redactForSharing(value)
-  const redactedRun = getOrAdd(REDACTED_RUNS, path + JSON.stringify(document), () => runOf(document, path))
-  expect(redactedRun, `${path}: ${text}`).toEqual(runOf(value, path))
+  // A replaced route, or a URL within a name, also changes the names of records.
+  const keepsNames = path !== '/actions/n/path' && !isListed(path)
+  const redactedRun = getOrAdd(REDACTED_RUNS, keepsNames + JSON.stringify(document), () => runOf(document, keepsNames))
+  expect(redactedRun, `${path}: ${text}`).toEqual(runOf(value, keepsNames))
 }
 
 async function expectNoLeak({ path, text, value }) {
@@ -191,7 +193,7 @@ function oneOfEach(plantingsByKey) {
   return [...plantingsByKey.values()].map((group, index) => group[(7 * index) % group.length])
 }
 
-describe.each(Object.entries(SCENARIOS))('a marker in the %s', (_, scenario) => {
+describe.each(Object.entries(SCENARIOS))('a marker in the %s', (name, scenario) => {
   const secrets = plantings({ ...scenario, untilMs: UNTIL_MS })
     .filter(({ path, text, value }) => !mayStay(path, text) && parseScenario(value).ok)
     .toArray()
@@ -200,7 +202,9 @@ describe.each(Object.entries(SCENARIOS))('a marker in the %s', (_, scenario) => 
     expect(parseScenario(scenario).error).toBeUndefined()
     const sharedTexts = (document) => [
       JSON.stringify(redactForSharing(document).document),
-      ...document.actions.map((action) => sharedBranchName({ name: branchNameFromAction(WORDS, action).text })),
+      ...document.actions
+        .filter((action) => !scenario.actions.includes(action))
+        .map((action) => sharedBranchName({ name: branchNameFromAction(WORDS, action).text })),
     ]
     const leaks = secrets.filter(({ value }) => sharedTexts(value).join().includes(MARKER))
     expect(leaks.map(({ path, text }) => `${path}: ${text}`)).toEqual([])
@@ -208,8 +212,10 @@ describe.each(Object.entries(SCENARIOS))('a marker in the %s', (_, scenario) => 
 
   it.each(oneOfEach(Map.groupBy(secrets, ({ place }) => place)))('at $place leaves the run the same', expectSameRun)
 
-  // Exports are made from the redacted scenario, which the first test has searched for each place and form.
-  it.each(oneOfEach(Map.groupBy(secrets, ({ form }) => form)))(
+  // Exports are made from the redacted scenario, which the first test has searched for each place and form. So the
+  // scenarios take turns, and each form is exported from two or three of them.
+  const turn = Object.keys(SCENARIOS).indexOf(name)
+  it.each(oneOfEach(Map.groupBy(secrets, ({ form }) => form)).filter(({ form }) => (form + turn) % 3 === 0))(
     'in form $form at $place is in no link, title or export, and leaves the run the same',
     async (planting) => {
       expectSameRun(planting)
