@@ -77,6 +77,11 @@ it('a command that ends well is not said to fail, and the answer names what was 
   expect(publicAnswer(json)).not.toHaveProperty('tried')
 })
 
+it.each([1, 3])('a command that ends at once is foreseen to finish before its first launch: %i', (instances) => {
+  const text = answer(threeAgents(web({ cmd: 'echo hello', instances })), 2.5)
+  expect(text).toContain('If you do nothing, it finishes and is launched again and again.')
+})
+
 it.each([
   ['an app', web({ cmd: undefined, container: { type: 'DOCKER', docker: { image: 'team/catalog:9' } } })],
   ['a pod', pod(2000, 'POST', 1, { exec: undefined, image: { kind: 'DOCKER', id: 'team/catalog:9' } })],
@@ -88,6 +93,16 @@ it.each([
 it('an app that is scaled far too high needs many agents of the usual size', () => {
   const document = threeAgents(web({}), ask(15_000, 'scaleApp', { app: '/web', instances: 90 }))
   expect(answer(document, 45)).toContain('- Add 20 empty agents like n-1: if done now, 90 of 90 are running')
+})
+
+it.each([
+  [['rack', 'GROUP_BY', '2'], 'Add 22 agents (11 with rack a and 11 with rack b), each with 4 CPUs'],
+  [['rack', 'IS', 'c'], 'Add 23 agents, each with rack c, 4 CPUs'],
+])('so does one with the constraint %j', (constraint, fix) => {
+  const hosts = ['a', 'b'].map((id) => ({ id, resources: 'cpus:4;mem:8192', attributes: `rack:${id}` }))
+  const text = answer(cluster(hosts, [web({ instances: 90, constraints: [constraint] })]), 45)
+  expect(text).toContain(fix)
+  expect(text).toContain('90 of 90 are running')
 })
 
 it.each([

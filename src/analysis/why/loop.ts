@@ -1,6 +1,7 @@
 /** Recognises that an app goes round in a circle if nobody acts: launch, failure, launch. */
 import { lossCandidates } from '#derive/history/causes.ts'
 import { failureAt, stepAt } from '#derive/history/steps.ts'
+import { LASTING_MS } from '#derive/history/thresholds.ts'
 import type { Task, Workload } from '#derive/history/types.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
@@ -52,7 +53,8 @@ export function lastingLoop(end: TraceMoment, original: Explanation): Loop | nul
   const { failures, instances, why } = explain(end, original)
   if (!failures || failures.kind === 'lost' || why === 'NotRescheduled') return null
   // A command that ends only after the wait must not hide the recovery. The harms of the forecast state that loop.
-  if (failures.kind === 'finished' && original.failures?.kind !== 'finished') return null
+  if (failures.kind === 'finished' && failures.ranMs >= LASTING_MS && original.failures?.kind !== 'finished')
+    return null
   const count = failures.count - (original.failures?.count ?? 0)
   const roundMs = ((failures.atMs - original.at) * instances.wanted) / count
   const goesOn = count > instances.wanted && (why === 'Backoff' || end.at - failures.atMs < 2 * roundMs)

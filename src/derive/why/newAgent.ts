@@ -49,23 +49,37 @@ export function designAgent(shortage: Shortage, scenario: Scenario, document: Sc
   const valueCounts = [...valuesByField.values()].map(({ length }) => length)
   const shares = [...valuesByField].map(([field, values]) => largestShare(shortage, field, values))
   const perAgent = Math.min(instancesPerAgent(shortage), ...shares)
-  const demandPerAgent = demandOfMany(shortage.demand, perAgent)
   const count = Math.max(Math.ceil(shortage.missing / perAgent), ...valueCounts)
-  if (valuesByField.size > 0)
-    return differingAgents({ ...shortage, demand: demandPerAgent }, valuesByField, count, scenario)
+  const model = valuesByField.size === 0 ? bestModel(shortage, perAgent, scenario, document) : undefined
+  if (model && (model.capacity === perAgent || perAgent > MAX_SIZE_FACTOR * model.capacity))
+    return copiesOf(model.agentDocument, Math.max(count, Math.ceil(shortage.missing / model.capacity)), scenario)
+  const size = customSize(shortage, perAgent, scenario, document)
+  const demand = demandOfMany(shortage.demand, size)
+  const total = count * Math.ceil(perAgent / size)
+  return valuesByField.size > 0
+    ? differingAgents({ ...shortage, demand }, valuesByField, total, scenario)
+    : customAgent(demand, traitsFor(shortage, scenario), total, scenario)
+}
+
+/** The agent whose copy has room for the most instances, up to `limit`. Undefined if none has room for one. */
+function bestModel(shortage: Shortage, limit: number, scenario: Scenario, document: ScenarioDocument) {
   const specs = new Map(scenario.agents.map((spec) => [spec.id, spec]))
   const models = document.agents.flatMap((entry) => {
     const [agentDocument = entry] = expandAgent(entry)
     const existing = specs.get(agentDocument.id)
     if (!existing) return []
     const fits = (instances: number) => copyFits(shortage, demandOfMany(shortage.demand, instances), existing, scenario)
-    return { agentDocument, capacity: fits(1) ? partitionPoint(1, perAgent, (instances) => fits(instances + 1)) : 0 }
+    return fits(1) ? { agentDocument, capacity: partitionPoint(1, limit, (instances) => fits(instances + 1)) } : []
   })
-  const { agentDocument, capacity = 0 } = greatest(models, (model) => model.capacity) ?? {}
-  const isCustomOneModest = capacity < perAgent && perAgent <= MAX_SIZE_FACTOR * capacity
-  if (!agentDocument || capacity === 0 || isCustomOneModest)
-    return customAgent(demandPerAgent, traitsFor(shortage, scenario), count, scenario)
-  return copiesOf(agentDocument, Math.max(count, Math.ceil(shortage.missing / capacity)), scenario)
+  return greatest(models, ({ capacity }) => capacity)
+}
+
+/** The instances on each custom agent: all `wanted`, unless that makes it far larger than the existing agents. */
+function customSize(shortage: Shortage, wanted: number, scenario: Scenario, document: ScenarioDocument): number {
+  const { demand } = shortage
+  if (demand.constraints.some(({ field }) => isHostnameField(field))) return wanted
+  const usual = bestModel({ ...shortage, demand: { ...demand, constraints: [] } }, wanted, scenario, document)
+  return usual && wanted > MAX_SIZE_FACTOR * usual.capacity ? usual.capacity : wanted
 }
 
 function copiesOf(model: AgentDocument, count: number, scenario: Scenario): NewAgent {
