@@ -155,6 +155,15 @@ describe('the cluster', () => {
     ])
   })
 
+  it('marks instances with their version after a rollback', () => {
+    const update = (atMs, cmd) => ({ atMs, do: 'updateApp', framework: 'marathon', app: { id: '/web', cmd } })
+    const app = { ...web, container: docker }
+    const at = run({ ...CLUSTER, actions: [submit(3000, app), update(20_000, 'sleep 2000'), update(40_000, web.cmd)] })
+    const versions = (moment) => allTasks(moment).map((task) => taskMarksAt(moment, task).version)
+    const seen = Array.from({ length: 40 }, (_, k) => versions(at(40_100 + k * 100))).flat()
+    expect(new Set(seen.filter(Boolean))).toEqual(new Set([2, 3]))
+  })
+
   it('tells the backoff of a retry from its wait for an offer', () => {
     const app = { ...web, instances: 1, backoffSeconds: 10, env: { MESOSCOPE_EXIT: '1' } }
     const { phases } = newestLaunch(run({ ...CLUSTER, actions: [submit(3000, app)] })(69_000))

@@ -7,6 +7,7 @@
  * - The agent has a state machine for each executor and nested container, with states such as `pulling`.
  */
 import { type AppTask, type TaskPoint, taskSeries } from '#model/trace/series.ts'
+import { isRollback } from '../history/changes.ts'
 import { awaitedDownload } from '../history/downloads.ts'
 import { historyOf } from '../history/history.ts'
 import { reallyServes } from '../history/service.ts'
@@ -75,8 +76,11 @@ export function tasksOn(moment: TraceMoment, { id: agent, status: agentStatus }:
 }
 
 export interface TaskMarks {
-  /** Null unless its app still has instances of an older version, as during an upgrade. */
-  readonly version: 'old' | 'new' | null
+  /**
+   * Null unless its app still has instances of an older version, as during an upgrade. After a rollback it is the
+   * version's number, because "old" would pass for the version that is restored.
+   */
+  readonly version: 'old' | 'new' | number | null
   /** Null without checks. */
   readonly health: 'healthy' | 'unhealthy' | 'unchecked' | 'notReady' | null
   /** Whether it has passed its checks and its process really runs. */
@@ -88,10 +92,11 @@ export interface TaskMarks {
 }
 
 export function versionOf({ workload, version }: Task, ordinal: number): TaskMarks['version'] {
-  const newest = stepAt(workload.versions, ordinal)?.number ?? 1
-  if (version < newest) return 'old'
-  const oldInstanceCount = stepAt(workload.counts, ordinal)?.old ?? 0
-  return oldInstanceCount > 0 ? 'new' : null
+  const newest = stepAt(workload.versions, ordinal)
+  const isOld = version < (newest?.number ?? 1)
+  if (!isOld && !stepAt(workload.counts, ordinal)?.old) return null
+  if (isRollback(newest)) return version
+  return isOld ? 'old' : 'new'
 }
 
 /** Only the scheduler knows whether a task has checks, and which of them it still `lacks`. */

@@ -9,7 +9,7 @@ import { incidentProblems, momentOfResult, momentOfTime } from './incident.fixtu
 import { brokenLaws, brokenLawsIn } from './laws.fixture.ts'
 import { API, TWO_APP_RUNS, twoApps } from './twoApps.fixture.ts'
 import { generatedRuns } from '#verification/truth/generatedRuns.fixture.ts'
-import { seeds } from '#verification/truth/seeds.fixture.ts'
+import { savedRun, seeds } from '#verification/truth/seeds.fixture.ts'
 
 const runs = Object.entries(TWO_APP_RUNS).map(([name, document]) => ({
   name,
@@ -101,6 +101,11 @@ it('starts a collapsed launch at its scheduler’s lane, and sets old bars apart
   const [left] = items.find(({ pill }) => pill).pill
   expect(columns.x('framework:marathon') - left).toBe(10)
   expect(bars.versions).toEqual({ oldColumns: 2, labels: ['0 old', '2 new'] })
+})
+
+it('labels the bars of a rollback with their versions', () => {
+  const { document } = savedRun('summaries/rollback-old')
+  expect(drawn(momentOfTime(overviewOfRun(document), 60_000)).bars.versions.labels).toEqual(['v2 × 3', 'v3 × 3'])
 })
 
 it('shows the bars of all apps when the master crashes', () => {

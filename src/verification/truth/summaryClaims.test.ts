@@ -51,6 +51,13 @@ describe('after a rollback', () => {
     expect(lastInPage(saved('rollback-old'))).toBe('Roll back /web: 3 of 3 serving, still on version 2')
   })
 
+  it('its instances are not called old', () => {
+    const cut = { atMs: 56_000, do: 'cutLink', between: ['master', 'agent-2'] }
+    const text = summary({ ...saved('rollback-old', { 3: cut }), untilMs: 90_000 })
+    expect(text).toContain('2 of them are on agent-2, which the master cannot reach.')
+    expect(text + summary(saved('rollback-old'))).not.toContain('old instance')
+  })
+
   it('so have both versions of a half-finished upgrade', () => {
     const upgradeStrategy = { minimumHealthCapacity: 1, maximumOverCapacity: 0.1 }
     const document = saved('rollback-old', {

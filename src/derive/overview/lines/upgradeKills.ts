@@ -1,5 +1,5 @@
 /** Says why an upgrade or a scale-down has killed or spared instances, by the reason that Marathon recorded. */
-import { oldServingCount } from '#model/headcount.ts'
+import { oldServingCount, versionsBeforeRollback } from '#model/headcount.ts'
 import { listOf } from '#base/json.ts'
 import type { CausePoint } from '#model/trace/causes.ts'
 import { causesSeries } from '#model/trace/series.ts'
@@ -37,7 +37,8 @@ export function upgradeKillSentences(context: WorkloadContext): OptionalTexts {
     })
   const awaitsCheck = state === 'failing' || diagnosis?.why === 'Unhealthy' || diagnosis?.why === 'NotReady'
   const doOldServe = counts.deploying && oldServingCount(context.census) > 0
-  return [awaitsCheck && doOldServe && isChecked && phrases.t('tell.oldProtected')]
+  const isRollback = versionsBeforeRollback(context.census).length > 0
+  return [awaitsCheck && doOldServe && isChecked && !isRollback && phrases.t('tell.oldProtected')]
 }
 
 /** Whether a kill of the upgrade has taken the app down in this chapter. */

@@ -26,7 +26,7 @@ import { useArrivedMoment } from '../../../widgets/useMoment.ts'
 import { BranchNote } from '../../../widgets/BranchNote.tsx'
 import { TaskStrips } from '../machine/Strips.tsx'
 import styles from './cluster.module.css'
-import { ownerName } from './clusterText.ts'
+import { ownerName, versionLabel } from './clusterText.ts'
 import { phasesScene, phaseTime } from './phases.ts'
 import { SceneView } from './SceneView.tsx'
 import { useSceneContext, useSubject } from './useCluster.ts'
@@ -84,7 +84,8 @@ type LaunchProps = { readonly moment: TraceMoment; readonly launch: Launch }
 
 /** What there is to say about a task besides its state. */
 export function useTaskFacts(moment: TraceMoment, launch: Launch | null): readonly string[] {
-  const { t } = useSceneContext().words
+  const { words } = useSceneContext()
+  const { t } = words
   if (!launch) return []
   // `discrepancy` says how the real process differs from what the master believes.
   const { health, version, discrepancy, stop } = taskMarksAt(moment, launch)
@@ -92,7 +93,7 @@ export function useTaskFacts(moment: TraceMoment, launch: Launch | null): readon
   return [
     (discrepancy === 'dead' || discrepancy === 'stillRunning') && t(`fact.${discrepancy}`),
     stop && t(stop),
-    ...(hasEnded ? [launch.reason] : [health && t(`health.${health}`), version && t(`version.${version}`)]),
+    ...(hasEnded ? [launch.reason] : [health && t(`health.${health}`), version && versionLabel(words, version)]),
   ].filter((fact): fact is string => Boolean(fact))
 }
 

@@ -34,6 +34,10 @@ export function taskStateLabel({ maybe }: ClusterWords, state: string): string {
   return maybe(`task.${state}`, {}, state)
 }
 
+export function versionLabel({ t }: ClusterWords, version: NonNullable<TaskMarks['version']>): string {
+  return typeof version === 'number' ? `v${version}` : t(`version.${version}`)
+}
+
 /** What is worth saying about a task besides that it runs, the most important first. */
 export function taskRemarks(
   words: ClusterWords,
@@ -47,6 +51,6 @@ export function taskRemarks(
     ...(stop ? [words.t(stop)] : []),
     ...(!stop && !isRunning ? [taskStateLabel(words, state)] : []),
     ...(isRunning && health !== null && health !== 'healthy' ? [words.t(`health.${health}`)] : []),
-    ...(version ? [words.t(`version.${version}`)] : []),
+    ...(version ? [versionLabel(words, version)] : []),
   ]
 }

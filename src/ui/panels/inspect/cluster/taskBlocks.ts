@@ -13,7 +13,7 @@ import { amountText } from '#derive/text/amounts.ts'
 import { parsePodTaskId } from '#model/marathon/ids.ts'
 import { groups, range, scaleLinear, sum } from 'd3'
 import * as bars from './bars.ts'
-import { nonZeroAmountsText, ownerName, taskRemarks, taskStateLabel } from './clusterText.ts'
+import { nonZeroAmountsText, ownerName, taskRemarks, taskStateLabel, versionLabel } from './clusterText.ts'
 import type { ClusterView } from './model.ts'
 import type { Box } from './scene.ts'
 import { executorFrames, inExecutorOrder } from './sharedExecutors.ts'
@@ -81,7 +81,7 @@ function groupBoxes(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[]
   const placed = bars.endToEnd(tasks, ({ amounts }) => amounts[bar.measure], groupFrom)
   const boxes = placed.map(({ item, from }) => taskBox(view, bar, item, from))
   const marks = taskMarksAt(view.moment, tasks[0] as TaskView)
-  const version = marks.version && view.words.t(`version.${marks.version}`)
+  const version = marks.version === null ? null : versionLabel(view.words, marks.version)
   // A label across the blocks must hide neither their crosses nor their version.
   const hidesVersion = version !== null && boxes[0]?.label === version && !merged.label?.endsWith(version)
   const keepsLabels = merged.variant === 'dead' || hidesVersion || boxes.some((box) => hasFullLabel(box, version))
@@ -94,11 +94,11 @@ function hasFullLabel({ label }: Box, version: string | null): boolean {
   return !lacksName && (!version || label.includes(version))
 }
 
-/** Where only one word fits, an old task keeps its name and a new one says "new". */
+/** Where only one word fits, an old task keeps its name and any other gives its version. */
 function versionForms({ words }: ClusterView, name: string, { version }: TaskMarks): string[] {
   if (!version) return []
-  const word = words.t(`version.${version}`)
-  return [words.series([name, word]), ...(version === 'new' ? [word] : [])]
+  const word = versionLabel(words, version)
+  return [words.series([name, word]), ...(version === 'old' ? [] : [word])]
 }
 
 /** `dead`: the process has ended unknown to the master. `stillRunning`: it runs, but is unreachable or lost. */
@@ -155,7 +155,7 @@ function mergedBox(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[],
   // The tasks of one pod instance count once.
   const instanceCount = new Set(tasks.map(({ id }) => parsePodTaskId(id)?.instance ?? id)).size
   const nameWithCount = `${ownerName(owner)} × ${instanceCount}`
-  const withVersion = marks.version ? [words.series([nameWithCount, words.t(`version.${marks.version}`)])] : []
+  const withVersion = marks.version ? [words.series([nameWithCount, versionLabel(words, marks.version)])] : []
   const names = shortForms(ownerName(owner))
   const counts = [...names.slice(1).map((name) => `${name} × ${instanceCount}`), `× ${instanceCount}`]
   const shorter = instanceCount === 1 ? names : counts
