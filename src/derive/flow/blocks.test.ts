@@ -66,6 +66,17 @@ it('a pod’s block includes its executor, once', () => {
   expect(at(14_000).use.counted).toEqual({ cpus: 0.6, mem: 160 })
 })
 
+it('a pod’s executor stays when its first container has finished', () => {
+  const container = (name, shell) => ({ name, resources: { cpus: 0.25, mem: 64 }, exec: { command: { shell } } })
+  const body = { id: '/shop', containers: [container('a', 'sleep 5'), container('b', 'sleep 9999')] }
+  const { at } = runOf(
+    [{ atMs: 7000, do: 'request', framework: 'marathon', method: 'POST', path: '/v2/pods', body }],
+    20_000,
+  )
+  expect(at(10_000).use.counted).toEqual({ cpus: 0.6, mem: 160 })
+  expect(at(19_000).use.counted).toEqual({ cpus: 0.35, mem: 96 })
+})
+
 describe('truth and belief', () => {
   it('name every app of a dead host', () => {
     const db = { ...SUBMIT, app: { ...WEB, id: '/db', instances: 1 } }

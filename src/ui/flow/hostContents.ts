@@ -42,8 +42,10 @@ export function hostContentsAt(now: TraceMoment, queues: ReadonlyMap<string, rea
   const launched = barsAt(run, ordinal).filter((bar) => barTop(sheet, bar) <= nowY)
   const { offers: open, acceptedTasks } = shownOffersAt(sheet, now)
   const accepted = (acceptedTasks.size > 0 ? taskBarsOf(run) : []).filter(
-    ({ task, to }) =>
+    ({ task, to }, index, bars) =>
       acceptedTasks.has(task.id) &&
+      // A task can get a further bar later.
+      bars.findIndex((bar) => bar.task === task) === index &&
       task.acceptOrdinal <= ordinal &&
       ordinal < to &&
       !launched.some((bar) => bar.task === task),
