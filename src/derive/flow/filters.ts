@@ -32,6 +32,11 @@ export interface HostFilter {
   readonly isStanding: boolean
 }
 
+export interface ShownFilter extends HostFilter {
+  /** Otherwise the waiting work could not use these CPUs anyway. */
+  readonly isCause: boolean
+}
+
 function filtersOfFramework(now: TraceMoment, framework: string): readonly HostFilter[] {
   const history = historyOf(now)
   const name = history.frameworkName(framework)
@@ -64,14 +69,14 @@ export function shownFiltersAt(
   now: TraceMoment,
   queues: ReadonlyMap<string, readonly QueuedWork[]>,
   areCausesOnly: boolean,
-): readonly HostFilter[] {
-  const shownFor = ([framework, queued]: [string, readonly QueuedWork[]]): readonly HostFilter[] => {
+): readonly ShownFilter[] {
+  const shownFor = ([framework, queued]: [string, readonly QueuedWork[]]): readonly ShownFilter[] => {
     const filters = queued.length > 0 ? filtersOfFramework(now, framework) : []
     const declines = areCausesOnly ? [] : filters.filter(({ isStanding }) => isStanding)
-    if (declines.length === filters.length) return filters
     const isFiltered = ({ app }: QueuedWork): boolean =>
       diagnose(now, app === null ? { framework } : { app, scheduler: framework }).why === 'Filtered'
-    return queued.some(isFiltered) ? filters : declines
+    const isCause = filters.length > 0 && queued.some(isFiltered)
+    return (isCause ? filters : declines).map((filter) => ({ ...filter, isCause }))
   }
   return sort([...queues].flatMap(shownFor), ({ untilMs }) => untilMs)
 }

@@ -15,6 +15,8 @@ import { hasStarted } from '../why/connections.ts'
 export interface QueuedWork {
   readonly name: string
   readonly count: number
+  /** Whether it has further instances or tasks, which are not waiting. */
+  readonly hasOthers: boolean
   /** Null for a job. */
   readonly app: string | null
 }
@@ -30,10 +32,18 @@ export function queuedIn(now: TraceMoment, framework: string): readonly QueuedWo
   if (!isSchedulerShown(now, framework)) return []
   const spec = now.scenario.frameworks.find(({ id }) => id === framework)
   if (spec?.kind === 'batch')
-    return summarizeBatchTasks(now, spec).missing.map(({ task, count }) => ({ name: task.id, count, app: null }))
+    return summarizeBatchTasks(now, spec).missing.map(({ task, count }) => ({
+      name: task.id,
+      count,
+      hasOthers: (task.count ?? 1) > count,
+      app: null,
+    }))
   return appsAt(now.trace, now.ordinal)
     .filter((app) => app.framework === framework && app.point.gone !== true)
-    .map(({ point }) => ({ name: point.id, count: point.unmatched ?? point.queued, app: point.id }))
+    .map(({ point: { id, unmatched, queued, wanted } }) => {
+      const count = unmatched ?? queued
+      return { name: id, count, hasOthers: wanted > count, app: id }
+    })
     .filter(({ count }) => count > 0)
 }
 

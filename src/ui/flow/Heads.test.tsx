@@ -67,8 +67,23 @@ describe('a host', () => {
 
   it('draws a request for more than its free memory, in one unit', async () => {
     await boxesOf(SHORT_OF_MEMORY)
-    expect(textOf('agent-1')).toContain('1.07 GB free, /api needs 2 GB')
+    expect(textOf('agent-1')).toContain('Memory: 1.07 GB free, /api needs 2 GB')
     expect(boxOf('agent-1').querySelector('[data-memory="3000"] [data-request="2048"]')).not.toBeNull()
+  })
+
+  it('drops a request as soon as its app is updated', async () => {
+    const update = { atMs: 27_000, do: 'updateApp', framework: 'marathon', app: { id: '/api', mem: 256 }, force: true }
+    const { seek, seekRow } = await boxesOf([...SHORT_OF_MEMORY, update])
+    seek(26_900)
+    expect(textOf('agent-1')).toContain('needs 2 GB')
+    seekRow(({ kind, fromMs }) => kind === 'revive' && fromMs >= 27_000)
+    expect(textOf('marathon')).toContain('waiting')
+    expect(textOf('agent-1')).not.toContain('needs')
+  })
+
+  it('shows its CPUs as free below a filter that causes no wait', async () => {
+    await boxesOf(SHORT_OF_MEMORY)
+    expect(boxOf('agent-1').querySelector('[data-filter]').textContent).toMatch(/^3\sCPUs free/)
   })
 
   it('shows memory and offers in an exercise, but not the request', async () => {
@@ -95,6 +110,11 @@ it('a pod’s tasks are named after their containers', () => {
 })
 
 describe('a scheduler', () => {
+  it('counts a single waiting instance if others are running', async () => {
+    await boxesOf([submit(7000, { instances: 3, constraints: [['hostname', 'UNIQUE']] })])
+    expect(textOf('marathon')).toContain('/web × 1 waiting')
+  })
+
   it('says how much of its share is only offered, and not that it uses disk', async () => {
     const batch = { id: 'batch', kind: 'hoarder', role: 'batch', startAtMs: 15_000 }
     await boxesOf([submit(7000, { instances: 2 }), submit(20_000, { id: '/api' })], { batch })

@@ -1,9 +1,6 @@
 /**
  * A host's memory: a bar in the colours of its tasks, and below it the free amount. A request that does not fit ends
- * where the bar does, and what is missing lies on the used part, in solid red:
- *
- *     [ /db  ][ /web [###]        ]
- *            1 GB free; needs 2 GB
+ * where the bar does, so that its red outline reaches into the used part.
  */
 import type { FeatureWords } from '#content/locales/words.ts'
 import { usesResources } from '#derive/flow/blocks.ts'
@@ -41,7 +38,7 @@ function labelsOf(words: FeatureWords<'flow'>, { freeMem, offers, request }: Hos
 }
 
 export function HostMemory(props: HostMemoryProps): ReactNode {
-  const { host, isNarrow, y, height, blocks, reserved, offers, freeMem, request } = props
+  const { host, isNarrow, y, height, blocks, reserved, offers, request } = props
   const words = useWords('flow')
   const colorOf = useOwnerColor()
   const using = blocks.filter(({ look }) => usesResources(look))
@@ -59,7 +56,8 @@ export function HostMemory(props: HostMemoryProps): ReactNode {
   const bar = rectOf(totalMb, totalMb)
   const labels = labelsOf(words, props)
   const roomPx = host.width - (isNarrow ? 2 : bar.x + 2)
-  const label = labels.find((one) => widthOf(one, '12px') <= roomPx) ?? labels.at(-1) ?? ''
+  const named = labels.slice(0, request ? 2 : 1).map((one) => words.t('memory', { used: one }))
+  const label = [...named, ...labels].find((one) => widthOf(one, '12px') <= roomPx) ?? labels.at(-1) ?? ''
   // Below the free end of the bar, if that is long enough.
   const labelX = isNarrow ? host.width / 2 : bar.x + Math.max(bar.width, widthOf(label, '12px'))
   const usedMb = sum(using, ({ mem }) => mem)
@@ -80,10 +78,7 @@ export function HostMemory(props: HostMemoryProps): ReactNode {
         )
       })}
       {request ? (
-        <g data-request={request.mem}>
-          <rect {...rectOf(request.mem, totalMb)} rx={3} />
-          <rect {...rectOf(request.mem - freeMem, totalMb - freeMem)} rx={3} data-missing />
-        </g>
+        <rect {...rectOf(request.mem, totalMb)} y={y - 1.5} height={height + 3} rx={3} data-request={request.mem} />
       ) : null}
       <text x={labelX} y={y + height + LABEL_PX}>
         {label}

@@ -77,6 +77,7 @@ describe('the sheet', () => {
     const request = placeOf(all('[data-request="2"]')[0])
     expect(request.width).toBeCloseTo(cpus(1, 3).width)
     expect(request.x).toBeCloseTo(cpus(1, 3).x)
+    expect(all('[data-tag=refused]').map(textOf)).toEqual([expect.stringMatching(/^✕ \/api needs 2\sCPUs/)])
   })
 
   it.each([

@@ -5,12 +5,22 @@ import { sharedDeclineText, tasksOfRow, verdictText } from '#derive/flow/texts.t
 import type { FlowRow, Verdict } from '#derive/flow/types.ts'
 import { cardsByHost } from '#derive/flow/verdicts.ts'
 import { workloadOwner } from '#derive/history/steps.ts'
+import { amountText } from '#derive/text/amounts.ts'
 import { sum } from 'd3'
 import { textWidth } from '../widgets/textWidth.ts'
 import { freePlaces } from './drawOffers.ts'
 import type { Lane } from './lanes.ts'
 import type { Scene } from './scene.ts'
-import { type CpuRequest, markedLines, MAX_LINES, MIN_FULL_PX, overflowOf, roomOn, type Tag } from './tag.ts'
+import {
+  type CpuRequest,
+  headingWidth,
+  markedLines,
+  MAX_LINES,
+  MIN_FULL_PX,
+  overflowOf,
+  roomOn,
+  type Tag,
+} from './tag.ts'
 
 /** Undefined unless the offer had too few CPUs. */
 function requestOf({ reason }: Verdict): CpuRequest | undefined {
@@ -56,8 +66,13 @@ function declineTag(row: FlowRow, verdicts: readonly Verdict[], scene: Scene, { 
   const names = words.series(verdicts.map((one) => verdictText(sheet.run, words, row, one).subject))
   if (!names) return { host, look: 'unneeded', lines: [reason] }
   const lines = markedLines('✕', names, reason, width)
-  if (verdicts.length === 1)
-    return { host, look: 'refused', lines, request: words.hidesCauses ? undefined : requestOf(verdicts[0] as Verdict) }
+  if (verdicts.length === 1) {
+    const request = words.hidesCauses ? undefined : requestOf(verdicts[0] as Verdict)
+    const cpus = request && amountText(words, 'cpus', request.neededCpus)
+    const needs = cpus && words.with('flow').t('tag.needs', { name: `✕ ${names}`, cpus })
+    const hasRoom = needs && headingWidth(needs) <= width && textWidth(reason) <= width
+    return { host, look: 'refused', lines: hasRoom ? [needs, reason] : lines, request }
+  }
   const counted = words.with('flow').t('verdict.apps', { count: verdicts.length })
   return {
     host,
