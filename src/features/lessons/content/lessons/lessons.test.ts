@@ -206,7 +206,7 @@ describe('the lessons', () => {
     expect(TOPICS.flatMap((topic) => topic.lessons)).toEqual(others)
   })
 
-  it.each(['teach', 'teach.zh-CN'])('of the course are the plan for one hour in docs/%s.md', (page) => {
+  it.each(['teach', 'teach.zh-CN'])('of the course are the plan for one hour in the page %s', (page) => {
     const rows = [...readFileSync(`docs/${page}.md`, 'utf8').matchAll(/^\| (\d+) \| .*\?lesson=([\w-]+)/gm)]
     expect(rows.map(([, , id]) => id)).toEqual(COURSE)
     expect(rows.reduce((sum, [, minutes]) => sum + Number(minutes), 0)).toBe(60)
