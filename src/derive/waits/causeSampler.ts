@@ -32,21 +32,19 @@ export function sampleCause(moment: TraceMoment, workload: Workload): CauseSampl
 
 export class CauseSampler {
   private readonly start: RecordStamp
-  private readonly resolutionMs: number
   /** What was known after each scheduled sample. */
   private readonly sampled: Stretch[] = []
   /** The last result of `stretchAt`. */
   private latest: Stretch | null = null
 
-  constructor(start: RecordStamp, resolutionMs: number) {
+  constructor(start: RecordStamp) {
     this.start = start
-    this.resolutionMs = resolutionMs
   }
 
   /** The stretch of the last scheduled sample before a moment, which may be some seconds old. */
   stretchBefore(moment: TraceMoment, workload: Workload): Stretch | null {
     const { sampled } = this
-    const source = sourceOf(moment, workload, this.resolutionMs)
+    const source = sourceOf(moment, workload)
     const untilMs = Math.floor(moment.at)
     this.dropOutdated(({ atMs, ordinal }) => moment.trace.ordinalAt(atMs) !== ordinal)
     for (let atMs = this.nextSampleMs(moment, workload); atMs < untilMs; atMs = this.nextSampleMs(moment, workload))
@@ -59,11 +57,7 @@ export class CauseSampler {
     const at = Math.floor(moment.at)
     if (this.latest?.sample.ordinal === moment.ordinal && this.latest.sample.atMs === at) return this.latest
     const before = this.stretchBefore(moment, workload)
-    return (this.latest = this.extend(
-      sourceOf(moment, workload, this.resolutionMs),
-      before,
-      sampleCause({ ...moment, at }, workload),
-    ))
+    return (this.latest = this.extend(sourceOf(moment, workload), before, sampleCause({ ...moment, at }, workload)))
   }
 
   /** Forgets the newest samples: those after an edit, and those taken before their records had arrived. */
@@ -119,13 +113,12 @@ function firstMsAfter<T>(list: readonly T[], stampOf: (item: T) => RecordStamp, 
   return item ? stampOf(item).atMs : Infinity
 }
 
-function sourceOf(moment: TraceMoment, workload: Workload, resolutionMs: number): CauseSource {
+function sourceOf(moment: TraceMoment, workload: Workload): CauseSource {
   const { trace, scenario } = moment
   return {
     trace,
     sampleAt: (at) => sampleCause({ trace, scenario, ordinal: trace.ordinalAt(at), at }, workload),
     precisionMs: isSampledCoarsely(scenario) ? LARGE_CLUSTER_PRECISION_MS * samplingFactor(scenario) : 1,
-    resolutionMs,
     actions: historyOf(moment).actions,
     toleranceMs: IN_FLIGHT_MS,
     minGapMs: isSampledCoarsely(scenario) ? Infinity : MIN_GAP_MS,

@@ -28,8 +28,6 @@ export interface CauseSource {
   readonly sampleAt: (atMs: number) => CauseSample
   /** A change of the cause is dated to within this time, and exactly if it comes with one of the `actions`. */
   readonly precisionMs: number
-  /** For the end of a brief cause, it is enough to know between which two multiples of this time it lies. */
-  readonly resolutionMs?: number
   readonly actions: readonly RecordStamp[]
   /** Two equal samples that are this close are taken to have no other cause between them. */
   readonly minGapMs: number
@@ -90,7 +88,7 @@ export function withSample(source: CauseSource, stretch: Stretch, sample: CauseS
   const isSame = isSameVariant(stretch.sample, sample)
   const dueMs = recheckMs(stretch, source.minGapMs)
   if (isSame && sample.atMs <= dueMs) return { ...stretch, sample }
-  const probeMs = isSame ? dueMs : timeToProbe(source, stretch, sample)
+  const probeMs = isSame ? dueMs : timeToProbe(source, stretch.sample, sample)
   if (probeMs !== null) return withSample(source, withSample(source, stretch, source.sampleAt(probeMs)), sample)
   for (
     let brief = stretch;
@@ -103,17 +101,14 @@ export function withSample(source: CauseSource, stretch: Stretch, sample: CauseS
 
 /** Where to look for a change between two samples; null if they are close enough. */
 function timeToProbe(
-  { trace, precisionMs, resolutionMs = 1, actions }: CauseSource,
-  { start, sample: earlier }: Stretch,
+  { trace, precisionMs, actions }: CauseSource,
+  earlier: RecordStamp,
   later: RecordStamp,
 ): number | null {
   const isBetween = (ms: number | undefined): boolean => ms !== undefined && ms > earlier.atMs && ms < later.atMs
   const actionMs = actions.findLast(({ atMs }) => atMs <= later.atMs)?.atMs ?? 0
   const besideActionMs = [actionMs, actionMs - 1].find(isBetween)
-  // A chapter may describe the last moment of a lasting cause, so that one is always found.
-  const stepMs = later.atMs - start.atMs < LASTING_MS ? resolutionMs : 1
-  const isResolved = Math.floor((earlier.atMs + 1) / stepMs) === Math.floor(later.atMs / stepMs)
-  if (isResolved || later.atMs - earlier.atMs <= precisionMs) return besideActionMs ?? null
+  if (later.atMs - earlier.atMs <= precisionMs) return besideActionMs ?? null
   // Most causes change with a record, and records are sparse. Only a few causes change by time alone.
   const middleMs = Math.floor((earlier.atMs + later.atMs) / 2)
   const middle = trace.ordinalAt(middleMs)

@@ -27,7 +27,6 @@ class Samples {
   readonly samplers = new Map<string, CauseSampler>()
   /** The last result of `waitCauseAt`. */
   readonly atCursor = new Map<Workload, CauseSample>()
-  resolutionMs = 1
 
   resume(_trace: unknown, keptCount: number): boolean {
     // A sample at the last kept record may be later than the edit.
@@ -38,14 +37,6 @@ class Samples {
 }
 
 const samplesOf = memoizePerTrace(() => new Samples())
-
-/**
- * For a caller that prints only rounded times from this trace: the end of a job's brief cause is then dated only to
- * between two multiples of `resolutionMs`, which saves many diagnoses. Call it before anything reads the trace.
- */
-export function limitCauseResolution(trace: TraceMoment['trace'], resolutionMs: number): void {
-  samplesOf(trace).resolutionMs = resolutionMs
-}
 
 /** Each stretch of time with one cause. A period as short as a plain launch is one stretch without a cause. */
 export function stretchesOf(cursor: TraceMoment, workload: Workload): readonly Span<Wait>[] {
@@ -111,11 +102,9 @@ function withoutCause({ step, fromMs, toMs, open }: WaitPeriod): Span<Wait> {
   return { step: { ...step, why: null, facts: {}, diagnosedAt: step }, fromMs, toMs, open }
 }
 
-function samplerOf({ trace }: TraceMoment, { framework, id, kind }: Workload, { step }: WaitPeriod): CauseSampler {
+function samplerOf({ trace }: TraceMoment, { framework, id }: Workload, { step }: WaitPeriod): CauseSampler {
   const key = `${framework} ${id} ${step.ordinal} ${step.atMs}`
-  const { samplers, resolutionMs } = samplesOf(trace)
-  // Only a queue changes its cause with every round of offers. An app's few changes cost little.
-  return getOrAdd(samplers, key, () => new CauseSampler(step, kind === 'job' ? resolutionMs : 1))
+  return getOrAdd(samplesOf(trace).samplers, key, () => new CauseSampler(step))
 }
 
 function stretchesIn(cursor: TraceMoment, workload: Workload, period: WaitPeriod): readonly Span<Wait>[] {

@@ -3,11 +3,10 @@ import { wordsFor } from '#content/locales/allLanguages.ts'
 import { summaryOverviewOf } from '#derive/contest/summaryOverview.ts'
 import { act, cluster, submit } from '#derive/overview/chapters.fixture.ts'
 import { overviewOfRun, scenarioOf } from '#derive/overview/overview.fixture.ts'
-import { SUMMARY_RESOLUTION_MS, summaryLines } from '#derive/overview/summary.ts'
-import { limitCauseResolution } from '#derive/waits/waits.ts'
+import { summaryLines } from '#derive/overview/summary.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
-import { savedRun, savedRunNames } from './seeds.fixture.ts'
+import { savedRun } from './seeds.fixture.ts'
 
 const plain = (text: string): string => text.replaceAll('\u00a0', ' ')
 const AGENT = { agent: 'agent-1' }
@@ -19,10 +18,9 @@ function saved(name: string, changes: Record<number, object | null> = {}) {
 }
 
 /** As the command prints it. A line's details follow it after ` | `. */
-function summary(document, resolutionMs = SUMMARY_RESOLUTION_MS): string {
+function summary(document): string {
   const scenario = scenarioOf(document)
   const { trace } = simulate(scenario)
-  limitCauseResolution(trace, resolutionMs)
   const lines = summaryLines(summaryOverviewOf(trace, scenario, wordsFor('en', 'chapters')), trace.count - 1, ' ')
   return plain(lines.join('\n'))
     .replaceAll(/\n {8,}/g, ' | ')
@@ -151,10 +149,4 @@ describe('a summary', () => {
     const text = summary(saved('upgrade-took', { 2: act(45_000, 'scaleApp', { app: '/web', instances: 2 }) }))
     expect(text).toContain("App is locked by one or more deployments. | Override with the option '?force=true'.")
   })
-
-  it.each([...savedRunNames('summaries'), ...savedRunNames('waits')])(
-    'is the same if causes are dated to the millisecond: %s',
-    { tags: 'long' },
-    (name) => expect(summary(savedRun(name).document)).toBe(summary(savedRun(name).document, 1)),
-  )
 })
