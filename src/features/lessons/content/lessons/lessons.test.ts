@@ -21,9 +21,10 @@ import { matchesRecord } from '#derive/subjects/recordPattern.ts'
 import { laneFacts } from '#derive/panels/laneFacts.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { diagnose } from '#derive/why/explain.ts'
+import { agentsAt } from '#derive/trace/seriesIndex.ts'
 import { partTextFormatter } from '#features/lessons/derive/placeholders.ts'
 import { simulateLesson, type LessonRun } from '#features/lessons/store/learning/lessonRun.ts'
-import { type Lesson, subjectsOf } from '#model/lesson/document.ts'
+import { type HasSubjects, type Lesson, subjectsOf } from '#model/lesson/document.ts'
 import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
@@ -74,6 +75,33 @@ function explanationsOf(lesson: Lesson) {
     return (question?.answers ?? []).map((answer) => answer.explanation ?? question.explanation ?? ofJudgingPart)
   })
   return [...ofAnswers, ...review.map(({ explanation }) => explanation)]
+}
+
+function expectSubjects(shown: DisplayedRun, pointing: HasSubjects, message: string): void {
+  const { trace, cursor, scenario } = shown
+  const subjects = subjectsOf(pointing)
+  const ofKind = (...kinds: string[]) => subjects.filter(({ kind }) => kinds.includes(kind))
+  const { records, lanes, states } = diagramSubjects(shown, subjects)
+  expect([new Set(records).size, lanes.length, states.length], message).toEqual(
+    ['row', 'lane', 'state'].map((kind) => ofKind(kind).length),
+  )
+  const history = historyOf(shown)
+  const workloads = workloadsUntil(history, cursor)
+  const candidates = {
+    track: [...workloads, ...troubledComponentsUntil(history, cursor), { id: 'shares' }],
+    app: [...workloads, ...scenario.frameworks],
+    share: scenario.frameworks,
+    agent: agentsAt(trace, cursor).map(({ agent }) => ({ id: agent })),
+    task: history.tasks.filter(({ steps }) => stepAt(steps, cursor)),
+  }
+  for (const [kind, found] of Object.entries(candidates))
+    for (const { id } of ofKind(kind))
+      expect(
+        found.map((one) => one.id),
+        message,
+      ).toContain(id)
+  expect(timelineTargets(shown, cursor, subjects), message).toHaveLength(ofKind('track', 'bar').length)
+  for (const { id } of ofKind('chart', 'machines')) expect(machineOfSubject(trace, cursor, id)).not.toBeNull()
 }
 
 describe.each(lessons)('lesson $id', (lesson) => {
@@ -138,30 +166,8 @@ describe.each(lessons)('lesson $id', (lesson) => {
     }
   })
 
-  it('finds each row, lane, state, track and chart that it points at', { tags: 'long' }, () => {
-    for (const [n, part] of lesson.parts.entries()) {
-      const shown = shownAt(lesson, run, n)
-      const subjects = subjectsOf(part)
-      const ofKind = (...kinds: string[]) => subjects.filter(({ kind }) => kinds.includes(kind))
-      const { records, lanes, states } = diagramSubjects(shown, subjects)
-      expect([new Set(records).size, lanes.length, states.length], part.title.en).toEqual(
-        ['row', 'lane', 'state'].map((kind) => ofKind(kind).length),
-      )
-      const history = historyOf(shown)
-      const tracks = [
-        ...workloadsUntil(history, shown.cursor),
-        ...troubledComponentsUntil(history, shown.cursor),
-        { id: 'shares' },
-      ]
-      for (const { id } of ofKind('track'))
-        expect(
-          tracks.map((track) => track.id),
-          part.title.en,
-        ).toContain(id)
-      expect(timelineTargets(shown, shown.cursor, subjects), part.title.en).toHaveLength(ofKind('track', 'bar').length)
-      for (const { id } of ofKind('chart', 'machines'))
-        expect(machineOfSubject(run.trace, shown.cursor, id)).not.toBeNull()
-    }
+  it('finds everything that its parts point at', { tags: 'long' }, () => {
+    for (const [n, part] of lesson.parts.entries()) expectSubjects(shownAt(lesson, run, n), part, part.title.en)
   })
 
   it('never stops after a message has reached the master, but before the master has updated the task', () => {
@@ -189,8 +195,13 @@ describe.each(lessons)('lesson $id', (lesson) => {
       expect(task).toBeUndefined()
       expect(new Set(question.answers.map(({ correct }) => correct === true))).toEqual(new Set([true, false]))
       // The answers of a prediction share one experiment.
-      for (const answer of new Map(question.answers.map((one) => [one.moment, one])).values())
-        expect(outcomeOf(run, answer), answer.text.en).not.toBeNull()
+      for (const answer of new Map(question.answers.map((one) => [one.moment, one])).values()) {
+        const outcome = outcomeOf(run, answer)
+        expect(outcome, answer.text.en).not.toBeNull()
+        const { document, trace, stop } = outcome
+        const shown = shownAt(lesson, { ...run, document, trace }, lesson.parts.length - 1)
+        expectSubjects({ ...shown, cursor: stop.ordinal }, answer, answer.text.en)
+      }
     },
   )
 })
