@@ -86,6 +86,7 @@ export default {
   'result.late': 'Answered after seeing the outcome: {answer}',
   'result.given': 'Answer: {answer}',
   'result.skipped': 'Skipped',
+  'result.earlier': 'Answered in an earlier attempt',
   'result.course': 'My result in the Mesoscope course',
   'result.notStarted': 'not started',
   'result.solved': 'Challenge “{title}”: solved',

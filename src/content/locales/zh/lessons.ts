@@ -78,6 +78,7 @@ export default {
   'result.late': '看过结果后作答：{answer}',
   'result.given': '回答：{answer}',
   'result.skipped': '已跳过',
+  'result.earlier': '之前学习时已回答',
   'result.course': '我的 Mesoscope 入门课程成绩',
   'result.notStarted': '尚未开始',
   'result.solved': '挑战“{title}”：已解决',

@@ -36,17 +36,25 @@ export function scoreText(words: Words, lesson: Lesson, given: GivenAnswers): st
   return words.with('lessons').t('ending.score', { right, count: total })
 }
 
-/** `formatterOf` gives the formatter of a part's texts. */
+/**
+ * `formatterOf` gives the formatter of a part's texts. `answered` has the parts that were answered in any attempt. If
+ * `given` lacks one of them, the score is unknown.
+ */
 export function resultText(
   words: Words,
   lesson: Lesson,
   given: GivenAnswers,
   formatterOf: (part: number) => LessonTextFormatter,
+  answered: readonly number[] = [],
 ): string {
   const { t, colon } = words.with('lessons')
   const title = formatterOf(0)(lesson.title) || t('lesson.title')
-  const score = scoreText(words, lesson, given)
-  const lines = questionResults(lesson, given).flatMap(({ part, question, answer, mark }, n) => {
+  const results = questionResults(lesson, given)
+  const isEarlier = ({ part, answer }: QuestionResult): boolean => !answer && answered.includes(part)
+  const score = results.some(isEarlier) ? '' : scoreText(words, lesson, given)
+  const lines = results.flatMap((result, n) => {
+    const { part, question, answer } = result
+    const mark = isEarlier(result) ? 'earlier' : result.mark
     const format = formatterOf(part)
     return [`${n + 1}. ${format(question.text)}`, `   ${t(`result.${mark}`, { answer: format(answer?.text) })}`]
   })

@@ -15,7 +15,7 @@ export function courseResultText(words: Words, course: readonly BuiltInLesson[],
     const title = format(lesson.title)
     if (lesson.difficulty) return t(record?.done ? 'result.solved' : 'result.unsolved', { title })
     return record
-      ? resultText(words, lesson, record.answers ?? {}, () => format)
+      ? resultText(words, lesson, record.answers ?? {}, () => format, record.answered)
       : title + colon + t('result.notStarted')
   })
   return [t('result.course'), ...sections].join('\n\n')

@@ -3,6 +3,7 @@ import { sameJson } from '#base/json.ts'
 import { scoredParts } from '#features/lessons/derive/questions.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { GivenAnswers } from '#model/lesson/givenAnswers.ts'
+import { STORES_WORK } from '#store/standalone.ts'
 import { type LearningStore, type LessonRecord, NOTHING_LEARNT } from './learning.ts'
 
 function updateRecord(store: LearningStore, id: string, change: (before: LessonRecord) => Partial<LessonRecord>): void {
@@ -12,28 +13,41 @@ function updateRecord(store: LearningStore, id: string, change: (before: LessonR
   if (!sameJson(before, after)) store.setState({ lessons: { ...lessons, [id]: after } })
 }
 
-/** Records the part reached and the answers. A lesson is completed at its last part, once every question is answered. */
-export function saveProgress(
-  store: LearningStore,
-  lesson: Lesson,
-  partIndex: number,
-  answers: GivenAnswers = {},
-): void {
+/**
+ * Records the part reached, and the answers if there are any to record. A lesson is completed at its last part, once
+ * every question is answered.
+ */
+export function saveProgress(store: LearningStore, lesson: Lesson, partIndex: number, answers?: GivenAnswers): void {
   if (lesson.id === undefined) return
   const questions = scoredParts(lesson)
   updateRecord(store, lesson.id, (before) => {
     const reached = Math.max(before.reached, partIndex + 1)
     const answered = questions.filter(
-      (part) => before.answered?.includes(part) || Number.isInteger(answers[part]?.index),
+      (part) => before.answered?.includes(part) || Number.isInteger(answers?.[part]?.index),
     )
     const done = before.done || (reached >= lesson.parts.length && answered.length === questions.length)
-    return { reached, done, ...(questions.length > 0 && { answered, answers }) }
+    return { reached, done, ...(questions.length > 0 && { answered, answers: answers ?? before.answers ?? {} }) }
   })
 }
 
-/** Records the workspace (the saved scenario with the user's edits) in which a lesson continues. Its key is `run`. */
-export function saveLessonWorkspace(store: LearningStore, lesson: string, workspaceId: string): void {
+const hasAnswer = (answers: GivenAnswers = {}): boolean => Object.values(answers).some(({ index }) => index !== null)
+
+/**
+ * Records the workspace (the saved scenario with the user's edits) in which a lesson continues; its key is `run`. One
+ * without `answers` does not replace one that has some, or a look at a finished lesson would erase its result.
+ * Returns whether the workspace is the recorded one.
+ */
+export function saveLessonWorkspace(
+  store: LearningStore,
+  lesson: string,
+  workspaceId: string,
+  answers: GivenAnswers,
+): boolean {
+  const before = store.getState().lessons[lesson]
+  // A run that is not stored has a new id after each reload, so it cannot be told from an earlier one.
+  if (STORES_WORK && before?.run !== workspaceId && hasAnswer(before?.answers) && !hasAnswer(answers)) return false
   updateRecord(store, lesson, () => ({ run: workspaceId }))
+  return true
 }
 
 /** Erases the progress. Raising the counter `cleared` keeps other tabs from merging their old progress back in. */

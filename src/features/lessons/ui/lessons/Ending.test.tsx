@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import { DEMO } from '#features/lessons/content/lessons/demo.ts'
 import { COURSE, loadCourse } from '#features/lessons/content/lessons/index.ts'
 import { WHO_IS_NEXT } from '#features/lessons/content/lessons/who-is-next.ts'
+import { scoredParts } from '#features/lessons/derive/questions.ts'
 import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
 import { hasEnding, type Lesson } from '#model/lesson/document.ts'
 import { renderInApp } from '#ui/render.fixture.tsx'
@@ -100,6 +101,15 @@ it('copies the whole course at its last ending, and counts the lessons that are 
     expect(text).toContain(question.text.en)
   expect(text).toMatch(/Upgrade.*: not started[^]*Challenge “.*”: not solved yet$/)
   expect(text).not.toContain('Skipped')
+})
+
+it('does not call a question skipped that was answered before the lesson was started again', async () => {
+  const { app, user } = await showEnding(WHO_IS_NEXT)
+  const demo = { reached: DEMO.parts.length, done: true, answered: scoredParts(DEMO), answers: {} }
+  act(() => learnerProgressStore(app).setState({ lessons: { demo } }))
+  const [, ofDemo] = (await copiedResult(user)).split('\n\n')
+  expect(ofDemo.match(/Answered in an earlier attempt/g)).toHaveLength(2)
+  expect(ofDemo).not.toMatch(/Skipped|0 of 2/)
 })
 
 it('has no placeholder in a question of the course, whose result is copied without its run', () => {

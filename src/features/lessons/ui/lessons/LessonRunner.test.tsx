@@ -3,9 +3,11 @@ import { act, screen } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { TERMS } from '#content/glossary/terms.ts'
+import { DRAINING } from '#features/lessons/content/lessons/draining.ts'
 import { TWO_ACKNOWLEDGEMENTS } from '#features/lessons/content/lessons/two-acknowledgements.ts'
 import { GOAL_LESSON } from '#features/lessons/store/learning/goalLesson.fixture.ts'
-import { beginLesson } from '#features/lessons/store/learning/lessonOpening.ts'
+import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
+import { beginLesson, restoreLessonAfterReload } from '#features/lessons/store/learning/lessonOpening.ts'
 import type { Part } from '#model/lesson/document.ts'
 import { renderInApp } from '#ui/render.fixture.tsx'
 import { TermList } from '#ui/widgets/TermList.tsx'
@@ -47,4 +49,20 @@ it('shows a part after a goal only once it is fitted to the run', async () => {
   act(work)
   await screen.findByText(/^Loading/)
   expect(screen.queryByText('Done.')).toBeNull()
+})
+
+it('keeps the stored answers of a lesson that is opened again, until the learner gives a new one', async () => {
+  const { app } = await renderInApp(<LessonRunner lesson={DRAINING} />)
+  const record = () => learnerProgressStore(app).getState().lessons['draining']
+  const answer = (index: number) => ({ 1: { index, isJudged: true } })
+  act(() => void beginLesson(app, DRAINING))
+  act(() => app.panels.setState({ givenAnswers: answer(2) }))
+  act(() => void beginLesson(app, DRAINING))
+  expect(record().answers).toEqual(answer(2))
+  act(() => app.panels.setState({ lesson: null }))
+  await act(() => restoreLessonAfterReload(app))
+  expect(app.panels.getState().lesson).toBe(DRAINING)
+  expect(app.panels.getState().givenAnswers).toEqual({})
+  act(() => app.panels.setState({ givenAnswers: answer(0) }))
+  expect(record()).toMatchObject({ answers: answer(0), run: app.store.getState().workspace })
 })
