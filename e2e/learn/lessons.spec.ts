@@ -5,7 +5,7 @@ import { predictionsJudgedAt } from '#features/lessons/derive/questions.ts'
 import { type HasSubjects, subjectsOf } from '#model/lesson/document.ts'
 import type { Locator, Page } from '@playwright/test'
 import { nightlyIf } from '../nightly.ts'
-import { LessonPage, withAnyValues } from '../pages/lesson.ts'
+import { LessonPage, WALKED_ON_A_LAPTOP, withAnyValues } from '../pages/lesson.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { ScreenCheck } from '../pages/screen.ts'
 import { hiddenSubjects } from '../pages/subjects.ts'
@@ -47,8 +47,7 @@ function essentials({ region, lesson, mesoscope }: LessonPage, n: number): Locat
   ]
 }
 
-/** Between them, these point at every panel. `lessons.test.ts` finds the subjects of all lessons. */
-const ON_A_LAPTOP = ['twelve-steps', 'who-is-next', 'rolling-upgrades', 'state-machines']
+/** Between them, these point at everything that a phone places differently. */
 const ON_A_PHONE = ['who-is-next', 'two-acknowledgements', 'state-machines']
 
 const SCREENS = [
@@ -64,7 +63,7 @@ for (const { lang, ...screen } of SCREENS) {
     test.use(screen)
 
     for (const lesson of lessons) {
-      const isRepeat = lang === 'zh' || !(isPhone ? ON_A_PHONE : ON_A_LAPTOP).includes(lesson.id)
+      const isRepeat = lang === 'zh' || !(isPhone ? ON_A_PHONE : WALKED_ON_A_LAPTOP).includes(lesson.id)
       test(`${lesson.id}${nightlyIf(isRepeat)}`, async ({ page }) => {
         test.setTimeout(180_000)
         const mesoscope = new Mesoscope(page, lang)

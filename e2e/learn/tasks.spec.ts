@@ -1,19 +1,19 @@
-/** The outlined controls lead through each kind of task that a built-in lesson sets. */
+/** The outlined controls lead through each task that a built-in lesson sets. */
 import { loadLessons } from '#features/lessons/content/lessons/index.ts'
 import { played } from '#features/lessons/content/lessons/runs.fixture.ts'
 import { linkOfLesson } from '#store/links/writeLink.ts'
-import { LessonPage } from '../pages/lesson.ts'
+import { LessonPage, WALKED_ON_A_LAPTOP } from '../pages/lesson.ts'
 import { expect, test } from '../test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-// `stories.spec.ts` does the tasks in Flow.
+// `stories.spec.ts` does the tasks in Flow, and `lessons.spec.ts` those of the lessons that it walks.
 const tasks = (await loadLessons())
-  .filter(({ view }) => view.figure !== 'flow')
+  .filter(({ id, view }) => view.figure !== 'flow' && !WALKED_ON_A_LAPTOP.includes(id))
   .flatMap((lesson) => lesson.parts.flatMap(({ task }, part) => (task ? { lesson, part, task } : [])))
 
-for (const [kind, [{ lesson, part }]] of Map.groupBy(tasks, ({ task }) => task.solution.do))
-  test(`${kind}, in part ${part + 1} of ${lesson.id}`, async ({ mesoscope, page }) => {
+for (const { lesson, part, task } of tasks)
+  test(`${task.solution.do}, in part ${part + 1} of ${lesson.id}`, async ({ mesoscope, page }) => {
     const shown = new LessonPage(mesoscope, lesson)
     await page.goto(`/${await linkOfLesson(lesson, true)}&p=${part + 1}`)
     await expect(shown.headline(part)).toBeVisible()

@@ -5,6 +5,9 @@ import type { Lesson, LessonAction } from '#model/lesson/document.ts'
 import { SECTIONS } from '#ui/panels/act/submit/appForm.ts'
 import type { Mesoscope } from './mesoscope.ts'
 
+/** Between them, these lessons point at every panel. `lessons.test.ts` finds the subjects of all lessons. */
+export const WALKED_ON_A_LAPTOP = ['twelve-steps', 'who-is-next', 'rolling-upgrades', 'state-machines']
+
 /** Matches a lesson's text with any values in its placeholders. */
 export function withAnyValues(text: string): RegExp {
   const pieces = text.split(/\{\w[^{}]*\}/).map((piece) => piece.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'))
