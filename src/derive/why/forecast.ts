@@ -99,5 +99,8 @@ function causeAfterPacking({ moment, workload, demand, agentFits }: FitSearch, p
 }
 
 /** Agents at a moment, including those that are registering. Can be reused for several forecasts. */
-export const forecastCandidates = (moment: TraceMoment, framework: string) =>
-  afterLaunchesUnderWay(moment, agentSnapshots(moment, framework, 'alsoRegistering'))
+export function forecastCandidates(moment: TraceMoment, framework: string): readonly AgentSnapshot[] {
+  // A request follows all events of its millisecond. Within one, the master may know a task that the allocator does not.
+  const settled = { ...moment, ordinal: moment.trace.ordinalAt(moment.at) }
+  return afterLaunchesUnderWay(settled, agentSnapshots(settled, framework, 'alsoRegistering'))
+}
