@@ -122,12 +122,15 @@ test('a trainer writes a lesson, and its link plays in a fresh browser', async (
   await expect(lesson.player).toContainText(PART_TEXTS[3])
   await lesson.next()
   await expect(subject).toHaveAttribute('data-app', '/too-big')
+  const rules = { name: /^\d+ rules?$/ }
+  await student.page.getByRole('button', rules).click()
   await expect(student.page.getByText(TEXTS.en.challenge['item.noNewAgents'])).toBeVisible()
   await expect(student.page.getByText(TEXTS.en.challenge['goal.open'])).toBeVisible({ timeout: 60_000 })
 
   await student.run('command.present')
   const slide = student.page.getByRole('complementary', { name: TEXTS.en.presentation.name })
   await expect(slide.getByText(PART_TEXTS[4])).toBeInViewport({ ratio: 0.99 })
+  await slide.getByRole('button', rules).click()
   await expect(slide.getByText(TEXTS.en.challenge['item.noNewAgents'])).toBeInViewport()
   await student.page.keyboard.press('Escape')
   await expect(slide).toBeHidden()
