@@ -64,7 +64,7 @@ describe('a question of the page', () => {
 
   it('shrinks a scenario that still matches the predicate', () => {
     const small = one({ kind: 'shrink', text, find: TRIALS.find, vary: '', seed: 2 }) as ShrinkAnswer
-    expect(small.document).toMatchObject({ agents: [], seed: 2, actions: [{ do: 'submitApp' }] })
+    expect(small.document).toMatchObject({ agents: DOCUMENT.agents, seed: 2, actions: [{ do: 'submitApp' }] })
     expect(small.hit).toMatchObject({ seed: 2 })
   })
 

@@ -33,7 +33,7 @@ it('waits() measures the app of one Marathon, or of both', () => {
   const waitsLong = (app: string) => makePredicate(`waits(${app}) > 30s`).value(trace).holds
   expect(['/web', '/web, marathon', '/web,second'].map(waitsLong)).toEqual([true, false, true])
   const typos = new TypoFinder('waits(/web,second) or waits(/api,marathon)')
-  typos.addTrace(trace)
+  typos.watching(makePredicate('waits(/web)').value)(trace)
   expect(typos.unknownNames()).toEqual(['/api,marathon, named in waits(/api,marathon)'])
 })
 
