@@ -307,7 +307,9 @@ it('keeps the chosen value and its rows for a redacted picture, and in a link', 
     await act(async () => redactedAppStore.setState({ app: exported }))
     expect(view().textContent).toBe(text)
   }
-  expect(asked).toHaveLength(questions)
+  // The slider's other stops may be asked for ahead at any time, but no row that is shown.
+  const askedLater = asked.slice(questions).map(({ question }) => String(question.value))
+  expect(askedLater.filter((value) => values().includes(value))).toEqual([])
   expect(linkViewOf(session).selection).toBe('what-if:missedPings@7')
 })
 
