@@ -16,7 +16,7 @@ import { taskBarsOf } from './bars.ts'
 import { explainFlowRow, referenceInOverview } from './explain.ts'
 import { narratedRows } from './narration.ts'
 import { dueResultAt } from './result.ts'
-import { flowSheetOf } from './sheet.ts'
+import { flowSheetOf, hasTags } from './sheet.ts'
 import { rowLabel, stateOfRow, tasksOfRow, verdictText } from './texts.ts'
 
 const WORDS = makeWords('en', en)
@@ -239,12 +239,14 @@ describe('work that gets no usable offer', () => {
     expect(rows.filter(({ kind }) => kind === 'noOffers')).toEqual([])
   })
 
-  it('says that a decline is for a replaced version', () => {
+  it('says that a decline is for a replaced version, in its label instead of on the hosts', () => {
     const update = { atMs: 20_000, do: 'updateApp', framework: 'marathon', force: true, app: { id: '/db', mem: 64 } }
-    const { rows, verdictsOf } = flowOf([submit(7000, '/db', { mem: 6144 }), update])
-    const later = rows.filter(({ kind, fromMs }) => kind === 'decline' && fromMs > 20_000).flatMap(verdictsOf)
+    const { rows, verdictsOf, labelOf } = flowOf([submit(7000, '/db', { mem: 6144 }), update])
+    const later = rows.filter(({ kind, fromMs }) => kind === 'decline' && fromMs > 20_000)
     expect(later.length).toBeGreaterThan(0)
-    for (const line of later) expect(line).toMatch(/\/db: old version: .*B short$/)
+    for (const line of later.flatMap(verdictsOf)) expect(line).toMatch(/\/db: old version: .*B short$/)
+    for (const row of later) expect(labelOf(row)).toMatch(/not enough memory for the old version$/)
+    expect(later.filter(hasTags)).toEqual([])
   })
 })
 

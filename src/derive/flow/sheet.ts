@@ -15,7 +15,7 @@ import { notesFrom } from './notes.ts'
 import { isUnneeded } from './repeats.ts'
 import { addPart, SAME_ROUTINE_MS } from './rows.ts'
 import type { FlowRow, RowPart } from './types.ts'
-import { cardsByHost } from './verdicts.ts'
+import { cardsByHost, causeOf } from './verdicts.ts'
 
 /** `card`: for each further card on a host. `started`: for the tag of a task's start above a card. */
 export const ROW_PX = { minor: 18, ping: 24, plain: 28, tags: 42, card: 46, started: 18, download: 54, crashLoop: 50 }
@@ -37,7 +37,8 @@ export const isCheckRow = ({ kind }: FlowRow): boolean =>
 /** Whether a row has a tag with a verdict, a download, a filter or the result of a check on each of its hosts. */
 export function hasTags(row: FlowRow): boolean {
   if (row.kind === 'pull' || row.kind === 'fetch' || row.kind === 'filtered' || isCheckRow(row)) return true
-  return !row.isMinor && !isUnneeded(row) && row.verdicts.some(({ reason }) => reason !== null)
+  // A ✕ for a replaced version alone would look as if the update had failed, so the row's label gives that reason.
+  return !row.isMinor && !isUnneeded(row) && row.verdicts.some((one) => one.reason && causeOf(one) !== 'oldVersion')
 }
 
 function heightOf(row: FlowRow): number {
