@@ -42,8 +42,8 @@ export const REFUSED_INCIDENTS: readonly IncidentSource[] = [
       zh: '按机架分散的应用停住了，而一个大代理节点空着，因为几乎满载的小代理节点仍在发邀约。',
     },
     rootCause: {
-      en: 'The GROUP_BY constraint spreads instances evenly over two racks. Rack b has two and rack a has one, so the fourth must go to rack a, whose only agent is full. Free CPUs in rack b do not help.',
-      zh: 'GROUP_BY 约束要求实例均匀分布在两个机架上。机架 b 已有两个，机架 a 只有一个，所以第四个只能放到机架 a，而那里唯一的代理节点已满。机架 b 的空闲 CPU 再多也没有用。',
+      en: 'The constraint rack:GROUP_BY:2 spreads instances evenly; its 2 is the number of racks. Rack b has two and rack a has one, so the fourth must go to rack a, whose only agent is full. Free CPUs in rack b do not help.',
+      zh: '约束 rack:GROUP_BY:2 要求实例均匀分布，其中的 2 是机架数。机架 b 已有两个，机架 a 只有一个，所以第四个只能放到机架 a，而那里唯一的代理节点已满。机架 b 的空闲 CPU 再多也没有用。',
     },
     cureText: {
       en: 'Add an agent to rack a at 30 s: the fourth instance starts a second later.',

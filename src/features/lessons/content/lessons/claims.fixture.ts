@@ -72,7 +72,7 @@ const lost = (where): RecordPattern => ({ type: 'lost', where })
 export const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>) => unknown, unknown][]> = {
   'twelve-steps': [
     [
-      'It waits to be offered some',
+      'It is offered whatever is free',
       (r) => [r.way('ResourceOffersMessage'), r.count(sent('REQUEST'))],
       ['master > driver', 0],
     ],
@@ -112,14 +112,14 @@ export const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>
     ['It is never launched', (r) => [r.tasks('batch'), r.count(sent('resourceOffers', { to: 'batch' }))], [0, 0]],
   ],
   'who-is-next': [
-    ['3 for A, 2 for B', (r) => [r.tasks('memory-hungry'), r.tasks('cpu-hungry')], [3, 2]],
+    ['3 for memory-hungry, 2 for cpu-hungry', (r) => [r.tasks('memory-hungry'), r.tasks('cpu-hungry')], [3, 2]],
     [
       'memory-hungry, for all the rest',
       (r) => r.values(sent('ResourceOffersMessage', { 'body.offers.0.resources': 'cpus:5;*' }), 'to'),
       'driver:memory-hungry',
     ],
     ['They all keep running', (r) => [r.tasks('memory-hungry'), r.states('master')], [3, '']],
-    ['3 for A, 5 for B', (r) => [r.tasks('memory-hungry'), r.tasks('cpu-hungry')], [3, 5]],
+    ['3 for memory-hungry, 5 for cpu-hungry', (r) => [r.tasks('memory-hungry'), r.tasks('cpu-hungry')], [3, 5]],
   ],
   quota: [
     ['They stay idle, while dev waits', (r) => [r.agents('dev'), r.tasks('prod')], [['node-2', 'node-2'], 0]],

@@ -133,8 +133,8 @@ export const DUPLICATE = lesson({
       subject: MARATHON,
       title: both('Make Marathon wait', '让 Marathon 等一等'),
       text: both(
-        'An app’s unreachableStrategy says how long Marathon waits before it starts a replacement. The default is 0 seconds.',
-        '应用的 unreachableStrategy 决定 Marathon 等多久才启动替代实例，默认是 0 秒。',
+        'In an app’s unreachableStrategy, inactiveAfterSeconds is how long Marathon waits before it starts a replacement. The default is 0.',
+        '应用的 unreachableStrategy 中，inactiveAfterSeconds 决定 Marathon 等多久才启动替代实例，默认是 0。',
       ),
       task: {
         text: both(
@@ -159,8 +159,8 @@ export const DUPLICATE = lesson({
       progress: both('Marathon restarts /mailer', 'Marathon 重启 /mailer'),
       title: both('The same fault again', '再来一次同样的故障'),
       text: both(
-        'Your edit restarted /mailer, and it is on agent-1 again. The link will be down for as long as before.',
-        '你的修改重启了 /mailer，它又回到了 agent-1。链路中断的时间会和上次一样长。',
+        'Your edit restarted /mailer on agent-1. To avoid running two, it has minimumHealthCapacity 0: the old one stops first. The next cut is as long as the last.',
+        '你的修改让 /mailer 在 agent-1 上重启。为了不跑两份，它的 minimumHealthCapacity 是 0，所以旧实例先停止。这次链路会中断同样久。',
       ),
       button: both('Cut the link again', '再次断开链路'),
       notes: both(
@@ -201,8 +201,8 @@ export const DUPLICATE = lesson({
       progress: both('No bills are sent, and Marathon waits', '账单发不出去，Marathon 还在等'),
       title: both('Waiting has a price', '等待是有代价的'),
       text: both(
-        'A dead host looks like a cut link, so Marathon waited again. It can take longer still: Marathon checks only every 10 minutes.',
-        '主机宕机看起来和链路中断一样，所以 Marathon 又等了一次。实际还可能更久：Marathon 每 10 分钟才检查一次。',
+        'A dead host looks like a cut link, so Marathon waited 130 seconds: your 120, and then until its next check. That was lucky: it checks only every 10 minutes.',
+        '主机宕机看起来和链路中断一样，所以 Marathon 等了 130 秒：先等你设的 120 秒，再等到下一次检查。这还算走运：它每 10 分钟才检查一次。',
       ),
       showsResult: true,
       notes: both(
@@ -218,8 +218,8 @@ export const DUPLICATE = lesson({
       '多等一会儿，重复会变少，中断会变长。只有应用自己加锁才能杜绝重复。',
     ),
     both(
-      'At work: in unreachableStrategy, set inactiveAfterSeconds and expungeAfterSeconds to 120.',
-      '工作中：把 unreachableStrategy 的 inactiveAfterSeconds 和 expungeAfterSeconds 设为 120。',
+      'At work: set inactiveAfterSeconds to 120, and also expungeAfterSeconds, when Marathon forgets the task.',
+      '工作中：把 inactiveAfterSeconds 设为 120，expungeAfterSeconds（多久后删除实例记录）也一样。',
     ),
   ],
   next: { setting: 'missedPings', part: 4 },

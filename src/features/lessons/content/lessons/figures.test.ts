@@ -72,12 +72,21 @@ function threeReasonsFigures({ document, hosts, app, variant }: Facts): Figures 
   const inDcos = variant({ master: DCOS_FLAGS.master, actions: [], untilMs: 200_000 })
   const [offer] = inDcos(sent('ResourceOffersMessage', { to: 'driver:reports' }))
   const [rescind] = inDcos(sent('RescindResourceOfferMessage'))
+  const spread = { id: '/spread', cmd: './serve', cpus: 0.5, mem: 64, instances: 6 }
+  const overThreeRacks = variant({
+    agents: ['a', 'b', 'c'].map((rack) => ({ ...document.agents[0], id: rack, attributes: { rack } })),
+    actions: [{ ...submit, app: { ...spread, constraints: [['rack', 'GROUP_BY', '2']] } }],
+    untilMs: 30_000,
+  })
+  const running = overThreeRacks(taskStateSeenBy('TASK_RUNNING', 'master'))
+  const rackCount = new Set(running.map(({ agent }) => agent)).size
   return {
     '1.text': [hostGb, dbGb],
     '1.notes': [hostGb * hosts(1).length],
     '2.button': [app('/db', 3).mem / GB],
     '2.notes': [Number(unforced(sent('4*'))[0].name)],
     '3.text': [app('/web', 4).instances],
+    '4.text': [rackCount, rackCount],
     '6.text': [minutes(rescind.at - offer.at)],
     '8.goal.cause': [app('/api', 8).portDefinitions[0].port],
     '8.notes': /\[(\d+)-(\d+)\]/.exec(hosts(8)[0].total).slice(1).map(Number),
@@ -102,7 +111,7 @@ function upgradeFigures({ document, stop, workload, hosts, app, serving, variant
   }
   return {
     '1.text': [serving('/shop', 1)],
-    '2.text': [versionAt(2)],
+    '2.text': [100 * app('/shop', 2).upgradeStrategy.maximumOverCapacity],
     '3.text': [shutdownSeconds(DCOS_FLAGS.agent), shutdownSeconds({})],
     '3.notes': [fewestServing(1, 3)],
     '5.text': [versionAt(5)],
@@ -127,16 +136,19 @@ function duplicateFigures({ document, stop, workload, all, before, app, variant 
   const [returned] = before(4, arrived('ReregisterSlaveMessage'))
   const waitAt = (part: number) => app('/mailer', part).unreachableStrategy.inactiveAfterSeconds
   const checks = variant({ untilMs: 1_300_000 })(sent('RECONCILE'))
+  const waitedMs = before(8, sent('ACCEPT'))[0].at - before(8, unreachable)[0].at
+  const checkIntervalMs = checks.at(-1).at - checks.findLast(({ at }) => at < checks.at(-1).at - 1000).at
   return {
     '1.text': [seconds(nextPing.at - ping.at)],
     '3.text': [missedPings(all).length, missedPings(inDcos).length, minutes(inDcos(unreachable)[0].at - cut.at)],
     '4.text': [seconds(returned.at - repair.at)],
     '5.text': [waitAt(5)],
     '5.task.text': [waitAt(6)],
+    '6.text': [app('/mailer', 6).upgradeStrategy.minimumHealthCapacity],
     // This wrong answer is what would happen without the wait.
     '7.question.answers.1.text': [10 * Math.round((before(3, sent('ACCEPT'))[0].at - cut.at) / 10_000)],
     '7.question.answers.2.text': [Math.floor(serviceOutagesOf(workload('/mailer'), stop(8)).at(-1).downMs / 60_000)],
-    '8.text': [minutes(checks.at(-1).at - checks.findLast(({ at }) => at < checks.at(-1).at - 1000).at)],
+    '8.text': [seconds(waitedMs), waitAt(8), minutes(checkIntervalMs)],
     'takeaways.2': [waitAt(6)],
   }
 }

@@ -113,13 +113,13 @@ export const THREE_REASONS = lesson({
       progress: both('Marathon places /web', 'Marathon 正在放置 /web'),
       title: both('Reason 2: a constraint', '原因 2：约束不允许'),
       text: both(
-        'Marathon launches what it can. The third instance would fit, but both hosts already have one.',
-        'Marathon 能启动多少就启动多少。第三个实例放得下，但两台主机上都已经有一个了。',
+        'The third instance would fit, but both hosts already have one. Another constraint, rack:GROUP_BY:2, spreads instances evenly over 2 racks, however many run.',
+        '第三个实例放得下，但两台主机上都已经有一个了。另一种约束 rack:GROUP_BY:2 表示：不论实例有多少，都均匀分布到 2 个机架上。',
       ),
       button: both('Add a host', '增加一台主机'),
       notes: both(
-        'Larger hosts would not help. A constraint can also name an attribute of the hosts, such as their rack.',
-        '换更大的主机也没有用。约束也可以针对主机的属性，例如机架。',
+        'Marathon launches what it can, and larger hosts would not help. The number after GROUP_BY counts racks; MAX_PER limits the instances in each.',
+        'Marathon 能启动多少就启动多少，换更大的主机也没有用。GROUP_BY 后面的数字是机架数；限制每个机架的实例数要用 MAX_PER。',
       ),
     },
     {

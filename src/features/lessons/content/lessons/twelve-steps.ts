@@ -48,11 +48,11 @@ export const TWELVE_STEPS = lesson({
         text: both('How will Marathon get resources for its apps?', 'Marathon 会怎样为应用获得资源？'),
         answers: [
           both('It tells the master how much it needs', '告诉管理节点需要多少资源'),
-          both('It waits to be offered some', '等邀约送上门'),
+          both('It is offered whatever is free', '接收空闲资源邀约'),
           both('It asks each of the agents in turn', '逐个询问代理节点'),
         ],
         correct: 1,
-        explanation: both('The arrow starts at the master.', '箭头从管理节点出发。'),
+        explanation: both('It can ask for offers, but not for an amount.', '它可以请求邀约，但不能指定数量。'),
       }),
       notes: both(
         'Step 1 is not a Mesos message. Mesos knows nothing about the client.',
@@ -77,8 +77,8 @@ export const TWELVE_STEPS = lesson({
       subjects: [lastRowOf(sent('DECLINE')), lastRowOf(filterInstalled('marathon'))],
       title: both('3 · With nothing to run, the scheduler declines', '3 · 没有要运行的任务，调度器拒绝邀约'),
       text: both(
-        'Nobody has submitted an app yet. The decline sets a filter: for 120 seconds, Marathon is not offered these resources again. Other frameworks can still get them. Marathon then suppresses offers until it has work.',
-        '还没有人提交应用。Marathon 拒绝时会设置过滤器：120 秒内不再接收这些资源，其他框架不受影响。随后它暂停接收邀约，直到有任务要运行。',
+        'Nobody has submitted an app yet. The decline sets a filter: for 120 seconds, Marathon is not offered these resources again. Other frameworks can still get them. Marathon then suppresses offers. It asks for them again when it has work, as in the demo.',
+        '还没有人提交应用。Marathon 拒绝时会设置过滤器：120 秒内不再接收这些资源，其他框架不受影响。随后它暂停接收邀约，有任务时再重新请求，就像演示中那样。',
       ),
       task: {
         text: both('Submit an app with one instance of 128 MB.', '提交一个应用：一个实例，128 MB 内存。'),

@@ -84,12 +84,12 @@ export const UPGRADE = lesson({
       progress: both('Marathon starts the new version', 'Marathon 启动新版本'),
       title: both('Running is not yet healthy', '运行中还不等于健康'),
       text: both(
-        'Both instances of version 2 are running, but have not passed their health check. Until they do, the old ones keep serving.',
-        '版本 2 的两个实例都已运行，但还没有通过健康检查。在通过之前，旧实例继续提供服务。',
+        'Two started, since maximumOverCapacity allows 100% extra by default. The old ones serve until the new ones pass their health check, and any readiness check.',
+        'maximumOverCapacity 默认允许多出 100% 的实例，所以启动了两个。新实例通过健康检查和就绪检查（如果有）之前，旧实例继续提供服务。',
       ),
       notes: both(
-        'Without a health check, Marathon would stop the old instances now, while the new ones are still warming up.',
-        '如果没有健康检查，Marathon 现在就会停止旧实例，而新实例还在预热。',
+        'Without a health check, Marathon would stop the old instances now, while the new ones are still warming up. /shop has no readiness check; the last part explains it.',
+        '如果没有健康检查，Marathon 现在就会停止旧实例，而新实例还在预热。/shop 没有就绪检查，本课最后会介绍它。',
       ),
     },
     {
@@ -179,8 +179,8 @@ export const UPGRADE = lesson({
       subject: MARATHON,
       title: both('Let an old instance stop first', '让一个旧实例先停止'),
       text: both(
-        'That upgrade would wait for ever. minimumHealthCapacity is the fraction of instances that must stay healthy, by default 1.',
-        '这样升级会一直等下去。minimumHealthCapacity 是必须保持健康的实例比例，默认值为 1。',
+        'The clock is back to before that stuck upgrade. minimumHealthCapacity is the fraction of instances that must stay healthy, by default 1.',
+        '时间已回到那次卡住的升级之前。minimumHealthCapacity 是必须保持健康的实例比例，默认值为 1。',
       ),
       task: {
         text: both(
@@ -215,12 +215,12 @@ export const UPGRADE = lesson({
       progress: both('Marathon replaces the other instance', 'Marathon 替换另一个实例'),
       title: both('The shop never closed', '网店一刻也没有停'),
       text: both(
-        'Marathon replaced the other instance in the same way. Both are now running shop:july.',
-        'Marathon 用同样的方式替换了另一个实例。现在两个实例运行的都是 shop:july。',
+        'Both instances are running shop:july. If an app warms up slowly, add a readiness check: a deployment then also waits until a URL of the app reports ready.',
+        '现在两个实例运行的都是 shop:july。如果应用预热较慢，可以加上就绪检查：部署还会等到应用的某个 URL 报告已就绪。',
       ),
       notes: both(
-        'An upgrade needs either spare capacity or a time with fewer serving instances.',
-        '升级要么需要空闲容量，要么要接受一段时间内提供服务的实例变少。',
+        'An upgrade needs either spare capacity or a time with fewer serving instances. A failing health check kills a task; a failing readiness check only holds up the deployment.',
+        '升级要么需要空闲容量，要么要接受一段时间内提供服务的实例变少。健康检查失败会终止任务；就绪检查失败只会让部署一直等待。',
       ),
     },
   ],

@@ -19,18 +19,18 @@ export const WHO_IS_NEXT = lesson({
       subjects: [highlight('agent', 'agent-1')],
       title: both('9 CPUs, 18 GB, two frameworks', '9 个 CPU、18 GB、两个框架'),
       text: both(
-        'Each offer goes to the role with the lowest dominant share: its largest fraction of any resource. A task of memory-hungry (role A) needs 1 CPU and 4 GB; one of cpu-hungry (role B), 3 CPUs and 1 GB.',
-        '每份邀约都给主导份额最低的角色。主导份额是它在各种资源中的最高占比。memory-hungry（角色 A）每个任务要 1 个 CPU 和 4 GB；cpu-hungry（角色 B）要 3 个 CPU 和 1 GB。',
+        'A role is a group of frameworks. Each offer goes to the role whose largest share of any resource is lowest. Per task, memory-hungry (role A) needs 1 CPU and 4 GB, cpu-hungry (role B) 3 CPUs and 1 GB.',
+        '角色是一组框架。每份邀约都给各项资源的最高占比最低的角色。memory-hungry（角色 A）每个任务要 1 个 CPU 和 4 GB；cpu-hungry（角色 B）要 3 个 CPU 和 1 GB。',
       ),
       question: prediction({
         text: both(
-          'Both launch one task per offer. How many will each role get?',
-          '每份邀约只启动一个任务。两个角色各能运行几个？',
+          'Both launch one task per offer. How many will each get?',
+          '每份邀约只启动一个任务。两个框架各能运行几个？',
         ),
         answers: [
-          both('2 for A, 2 for B', 'A 两个，B 两个'),
-          both('3 for A, 2 for B', 'A 三个，B 两个'),
-          both('4 for A, 1 for B', 'A 四个，B 一个'),
+          both('2 for memory-hungry, 2 for cpu-hungry', 'memory-hungry 两个，cpu-hungry 两个'),
+          both('3 for memory-hungry, 2 for cpu-hungry', 'memory-hungry 三个，cpu-hungry 两个'),
+          both('4 for memory-hungry, 1 for cpu-hungry', 'memory-hungry 四个，cpu-hungry 一个'),
         ],
         correct: 1,
         judgedAt: 6,
@@ -49,8 +49,8 @@ export const WHO_IS_NEXT = lesson({
       subjects: [CURRENT_ROW, ...BOTH_SHARES],
       title: both('The name breaks the tie', '份额相同，按名字排序'),
       text: both(
-        'Both have a dominant share of {share:memory-hungry}, and neither has had an offer yet, so the role’s name decides: A before B. The offer is the whole agent, not one task’s worth. Fairness emerges over many offers.',
-        '双方的主导份额都是 {share:memory-hungry}，也都没收到过邀约，于是由角色名决定：A 在 B 之前。一份邀约包含节点的全部空闲资源，不按任务切分，所以多轮分配后才趋于公平。',
+        'A role’s largest share is its dominant share. Both are at {share:memory-hungry}, and neither has had an offer yet, so the role’s name decides: A before B. The offer is the whole agent, not one task’s worth.',
+        '这个最高占比叫主导份额。双方都是 {share:memory-hungry}，也都没收到过邀约，于是由角色名决定：A 在 B 之前。一份邀约包含节点的全部空闲资源，不按任务切分。',
       ),
       notes: both(
         'A common misconception: “DRF hands out task-sized slices”. The whole agent is offered, and the framework uses it for one task.',
@@ -133,7 +133,10 @@ export const WHO_IS_NEXT = lesson({
         '比较之前，角色的份额要先除以它的权重。默认权重是 1。',
       ),
       question: prediction({
-        text: both('You set B’s weight to 2. What happens to A’s tasks?', 'B 的权重改为 2。A 的任务会怎样？'),
+        text: both(
+          'cpu-hungry gets weight 2. What happens to memory-hungry’s tasks?',
+          'cpu-hungry 的权重改为 2。memory-hungry 的任务会怎样？',
+        ),
         answers: [
           both('One of them is killed', '其中一个被终止'),
           both('They get less CPU', '分到的 CPU 变少'),
@@ -157,8 +160,8 @@ export const WHO_IS_NEXT = lesson({
       subjects: [lastRowOf(userAction('setWeight')), highlight('share', 'cpu-hungry'), highlight('agent', 'agent-1')],
       title: both('A new weight kills no tasks', '修改权重不会终止任务'),
       text: both(
-        'The master only rescinds open offers. For the next ones, cpu-hungry’s {share:cpu-hungry} counts as {weighted:cpu-hungry}.',
-        '管理节点只撤回未答复的邀约。此后 cpu-hungry 的 {share:cpu-hungry} 按 {weighted:cpu-hungry} 计算。',
+        'The master only rescinds open offers. For the next ones, cpu-hungry’s {share:cpu-hungry} counts as {weighted:cpu-hungry}. A role can also have a quota limit: it is offered nothing beyond that, even if CPUs are idle.',
+        '管理节点只撤回未答复的邀约。此后 cpu-hungry 的 {share:cpu-hungry} 按 {weighted:cpu-hungry} 计算。角色还可以有配额上限：即使 CPU 闲置，超出上限的资源也不会提供给它。',
       ),
       task: {
         text: both('Add a second agent like the first.', '再增加一个同样的代理节点。'),
@@ -177,20 +180,20 @@ export const WHO_IS_NEXT = lesson({
         highlight('share', 'cpu-hungry'),
         highlight('share', 'memory-hungry'),
       ],
-      title: both('Role B goes first', '角色 B 排在前面'),
+      title: both('cpu-hungry goes first', 'cpu-hungry 排在前面'),
       text: both(
         'The cluster has doubled, so both shares drop to {share:cpu-hungry}. Divided by its weight, cpu-hungry is at {weighted:cpu-hungry} and gets the first offer.',
         '集群扩大了一倍，双方的份额都降到 {share:cpu-hungry}。除以权重后，cpu-hungry 只有 {weighted:cpu-hungry}，于是先得到邀约。',
       ),
       question: prediction({
         text: both(
-          'You raise B’s weight to 4. How many tasks will each role end up with?',
-          '你把 B 的权重提高到 4。两个角色最终各有几个任务？',
+          'You raise cpu-hungry’s weight to 4. How many tasks will each end up with?',
+          '你把 cpu-hungry 的权重提高到 4。两个框架最终各有几个任务？',
         ),
         answers: [
-          both('7 for A, 3 for B', 'A 七个，B 三个'),
-          both('6 for A, 4 for B', 'A 六个，B 四个'),
-          both('3 for A, 5 for B', 'A 三个，B 五个'),
+          both('7 for memory-hungry, 3 for cpu-hungry', 'memory-hungry 七个，cpu-hungry 三个'),
+          both('6 for memory-hungry, 4 for cpu-hungry', 'memory-hungry 六个，cpu-hungry 四个'),
+          both('3 for memory-hungry, 5 for cpu-hungry', 'memory-hungry 三个，cpu-hungry 五个'),
         ],
         correct: 2,
         experiment: {
@@ -199,8 +202,8 @@ export const WHO_IS_NEXT = lesson({
           subjects: [highlight('agent', 'agent-2'), ...BOTH_SHARES],
         },
         explanation: both(
-          'Divided by 4, B’s share stays below A’s after each task. So B gets every offer until no CPUs are left. One launch fails, because the weight change rescinds its offer. No running task is affected.',
-          '除以 4 之后，B 即使不断启动任务，份额也仍低于 A，所以在 CPU 用完之前，邀约都先归它。修改权重时，B 正要接受的邀约被撤回，导致一次启动失败；运行中的任务不受影响。',
+          'Divided by 4, cpu-hungry’s share stays lower, so it gets every offer until no CPUs are left. Changing a weight also rescinds open offers. cpu-hungry was just accepting one, so that launch fails.',
+          '除以 4 之后，cpu-hungry 的份额始终更低，所以在 CPU 用完之前，邀约都先归它。修改权重还会撤回未答复的邀约；cpu-hungry 正要接受其中一份，所以那次启动失败了。',
         ),
       }),
       notes: both(
@@ -211,14 +214,17 @@ export const WHO_IS_NEXT = lesson({
   ],
   takeaways: [
     both(
-      'By default, Mesos serves the lowest dominant share first. DC/OS 1.13 and later use a weighted shuffle.',
-      'Mesos 默认先把邀约发给主导份额最低的一方；DC/OS 1.13 起改用加权随机排序。',
+      'By default, Mesos serves the lowest dominant share first. DC/OS 1.13 and later pick at random, by weight.',
+      'Mesos 默认先把邀约发给主导份额最低的一方；DC/OS 1.13 起改为随机选择，权重越大机会越大。',
     ),
     both(
       'An offer contains an agent’s free resources. Fairness emerges over many offers.',
       '邀约包含代理节点上的全部空闲资源，多轮分配后才趋于公平。',
     ),
-    both('A weight changes who is next. It never kills a task.', '权重改变的是先后次序，不会终止任务。'),
+    both(
+      'A weight changes who is next, and a quota limit caps a role. Neither kills a task.',
+      '权重改变先后次序，配额上限限制角色的用量。两者都不会终止任务。',
+    ),
   ],
   next: { setting: 'weight:B' },
   review: [

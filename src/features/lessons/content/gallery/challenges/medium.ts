@@ -42,8 +42,8 @@ export const MEDIUM: readonly ChallengeSource[] = [
           zh: '两个代理节点不合适的原因各不相同。“为什么？”会逐个给出原因。',
         },
         {
-          en: 'GROUP_BY wants two instances in each rack. Which rack needs more room? “Edit scenario” shows each agent’s attributes.',
-          zh: 'GROUP_BY 要求每个机架两个实例。哪个机架需要更多空间？“编辑场景”中可以看到各代理节点的属性。',
+          en: 'The 2 in rack:GROUP_BY:2 is the number of racks to spread evenly over. Which rack is full? “Edit scenario” shows each agent’s attributes.',
+          zh: 'rack:GROUP_BY:2 中的 2 是机架数，实例要均匀分布在这些机架上。哪个机架满了？“编辑场景”中可以看到各代理节点的属性。',
         },
       ],
     },
