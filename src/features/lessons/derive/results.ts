@@ -56,7 +56,9 @@ export function resultText(
     const { part, question, answer } = result
     const mark = isEarlier(result) ? 'earlier' : result.mark
     const format = formatterOf(part)
-    return [`${n + 1}. ${format(question.text)}`, `   ${t(`result.${mark}`, { answer: format(answer?.text) })}`]
+    const right = question.answers?.find(({ correct }) => correct)
+    const verdict = t(`result.${mark}`, { answer: format(answer?.text), right: format(right?.text) })
+    return [`${n + 1}. ${format(question.text)}`, `   ${verdict}`]
   })
   return [score === '' ? title : `${title}${colon}${score}`, ...lines].join('\n')
 }

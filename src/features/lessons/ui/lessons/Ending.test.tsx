@@ -75,7 +75,7 @@ it('lists and copies the first answers in a trainer’s own lesson', async () =>
     '1. A?',
     '   Correct: <b>Yes</b>',
     '2. B?',
-    '   Wrong: No',
+    '   Wrong: No (correct: <b>Yes</b>)',
     '3. C?',
     '   Skipped',
     '4. D?',
@@ -101,6 +101,9 @@ it('copies the whole course at its last ending, and counts the lessons that are 
     expect(text).toContain(question.text.en)
   expect(text).toMatch(/Upgrade.*: not started[^]*Challenge “.*”: not solved yet$/)
   expect(text).not.toContain('Skipped')
+  const rightCount = text.match(/Correct: /g).length
+  const answerCount = rightCount + text.match(/Wrong: /g).length
+  expect(text.split('\n')[1]).toBe(`Total: ${rightCount} of ${answerCount} answers right on the first try`)
 })
 
 it('does not call a question skipped that was answered before the lesson was started again', async () => {
