@@ -15,7 +15,8 @@ export default {
   'goal.watched': 'This is the sample solution, so it does not count as solved',
   'goal.tooLarge': 'This run is too large to check.',
   'goal.error': 'The goal could not be checked: {why}',
-  'goal.tooLate': 'This change is right, but it came too late.',
+  'goal.tooLate':
+    'This change works from the start. Now it is too late: earlier events, such as where tasks were placed, still count.',
   'goal.applyEarly': 'Apply it from the start',
   'goal.fromStart': 'Changed from the start',
   'goal.brief': 'This helps for a while, but the result must last {time}.',
@@ -81,7 +82,7 @@ export default {
   'item.no.healLink': 'Don’t repair cut links',
   'item.no.crashScheduler': 'Don’t stop the scheduler',
   'item.editEvents': 'Don’t add faults, roll back or edit the incident away',
-  'item.removeWork': 'Don’t remove apps, instances or frameworks, or shrink jobs',
+  'item.removeWork': 'Don’t remove apps, instances or frameworks, or shrink a batch framework’s tasks',
   'item.realisticValues': 'Use realistic values',
   'forbidden.faults':
     'Don’t break links, tamper with messages or make tasks fail. If you stop a component, restart it before the next event.',
@@ -113,9 +114,19 @@ export default {
   'found.killed': 'the first is killed at {time}',
   'found.event': 'the event at {time} was changed',
   'found.used': 'added at {time}',
-  'found.count': 'your run ends with {count}',
-  'found.newCount': 'your run ends with {count} of the new version',
-  'found.ownCount': 'your run ends with {count}; tasks that you added don’t count',
+  'found.count': { one: 'your run ends with 1 task', other: 'your run ends with {count} tasks' },
+  'found.instanceCount': {
+    one: 'your run ends with 1 healthy instance',
+    other: 'your run ends with {count} healthy instances',
+  },
+  'found.newCount': {
+    one: 'your run ends with 1 instance of the new version',
+    other: 'your run ends with {count} instances of the new version',
+  },
+  'found.ownCount': {
+    one: 'your run ends with 1 task; those that you added don’t count',
+    other: 'your run ends with {count} tasks; those that you added don’t count',
+  },
   'found.deploying': 'it never does',
   'found.dropped': '{count} at {time}',
   'found.declined': '{count} in the minute from {time}',

@@ -35,7 +35,7 @@ export function idleLine(context: OverviewContext, rounds: readonly OfferRound[]
   }
   return {
     label: phrases.t('label.idle'),
-    // In a challenge the user must find the cause of a wait, so the result only says "open it to find out".
+    // In a challenge the user must find the cause of a wait, so the result only says "expand it for details".
     result: phrases.words.hidesCauses ? phrases.t('fault.open') : (parts[0] ?? title),
     title,
     caption: () => fairResult() ?? phrases.caption(phrases.t(`head.${textKey}`), phrases.t(`tell.${textKey}`)),

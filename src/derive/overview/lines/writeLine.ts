@@ -23,7 +23,7 @@ export function writeLine(context: LineContext, lineOfChild: (child: ChapterLog)
   if (refused) return refused
   if (chapter.workload) return withLossInLaunch(context, workloadLine(context))
   const line = groupLine(context, lineOfChild) ?? withLossEffects(context, actionLine(context))
-  // A challenge asks the user to find a cause, so the line hides a network fault and says "open it to find out".
+  // A challenge asks the user to find a cause, so the line hides a network fault and says "expand it for details".
   const isFaultHidden = phrases.words.hidesCauses && chapter.action && isNetworkFault(chapter.action)
   return isFaultHidden ? { ...line, label: phrases.t('fault.hidden'), result: phrases.t('fault.open') } : line
 }

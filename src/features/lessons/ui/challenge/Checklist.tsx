@@ -48,10 +48,12 @@ interface ChecklistProps {
   readonly goal: Goal
   /** Null while it is not known. */
   readonly verdict: Verdict | null
+  /** Once the goal is solved, its rules leave their space to the explanation. */
+  readonly isSolved: boolean
 }
 
 /** A rule that nobody has broken can read as if it forbade the solution, so it is listed only on request. */
-export function Checklist({ goal, verdict }: ChecklistProps): ReactNode {
+export function Checklist({ goal, verdict, isSolved }: ChecklistProps): ReactNode {
   const { t } = useWords('challenge')
   const [isOpen, setOpen] = useState(false)
   const lines = goalItems(goal).map((item, i) => ({
@@ -62,7 +64,7 @@ export function Checklist({ goal, verdict }: ChecklistProps): ReactNode {
   const ruleCount = lines.length - goal.conditions.length
   return (
     <>
-      {ruleCount > 0 ? (
+      {ruleCount > 0 && !isSolved ? (
         <button type="button" className={styles.rules} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {t('goal.rules', { count: ruleCount })}
           <Icon name={isOpen ? 'up' : 'down'} />
@@ -70,7 +72,7 @@ export function Checklist({ goal, verdict }: ChecklistProps): ReactNode {
       ) : null}
       <ul className={styles.checklist} aria-label={t('goal.title')} aria-busy={verdict === null}>
         {lines.map((line, i) =>
-          isOpen || !line.isRule || line.verdict?.met === false ? <Line key={i} {...line} /> : null,
+          (isOpen && !isSolved) || !line.isRule || line.verdict?.met === false ? <Line key={i} {...line} /> : null,
         )}
       </ul>
     </>

@@ -215,7 +215,7 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
         />
         {isSolved && lesson.id === COURSE.at(-1) ? <CourseResult /> : null}
         {isSolved ? <Debrief lesson={lesson} goal={goal} /> : null}
-        <Checklist goal={goal} verdict={verdict} />
+        <Checklist goal={goal} verdict={verdict} isSolved={isSolved} />
       </div>
       {outcome === 'open' && failed && verdict ? <Diagnosis lesson={lesson} goal={goal} verdict={verdict} /> : null}
       <div className={styles.buttons}>

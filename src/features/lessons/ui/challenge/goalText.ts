@@ -87,8 +87,11 @@ export function findingText(item: GoalItem, finding: Finding, words: Words): str
     return t('found.unrealistic', { limit: limitText(limit, words), value: amountText(limit, value, words) })
   }
   if ('name' in finding) return t(`found.${finding.is}`, { name: finding.name })
-  if (!('atMs' in finding))
-    return item.kind === 'deployed' ? t('found.deploying') : t(`found.${finding.is}`, { count: finding.count })
+  if (!('atMs' in finding)) {
+    if (item.kind === 'deployed') return t('found.deploying')
+    const countsInstances = finding.is === 'count' && 'app' in item
+    return t(countsInstances ? 'found.instanceCount' : `found.${finding.is}`, { count: finding.count })
+  }
   const time = timeText(finding.atMs, words)
   if ('count' in finding) return t(`found.${finding.is}`, { count: finding.count, time })
   if (finding.is === 'late' && !('byMs' in item))
