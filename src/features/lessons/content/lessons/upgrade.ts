@@ -234,8 +234,8 @@ export const UPGRADE = lesson({
       '版本有缺陷时，Marathon 会一直重试，直到你回滚。',
     ),
     both(
-      'At work: on a full cluster, set minimumHealthCapacity to 0.5.',
-      '工作中：集群已满时，把 minimumHealthCapacity 设为 0.5。',
+      'At work: on a full cluster, set minimumHealthCapacity to 0.5 if the app has two or more instances.',
+      '工作中：集群已满时，如果应用至少有两个实例，把 minimumHealthCapacity 设为 0.5。',
     ),
   ],
   next: { setting: 'minimumHealthCapacity', part: 3 },
