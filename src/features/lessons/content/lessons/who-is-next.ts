@@ -101,8 +101,8 @@ export const WHO_IS_NEXT = lesson({
       subjects: [CURRENT_ROW, ...BOTH_SHARES],
       title: both('They take turns', '双方轮流'),
       text: both(
-        'With {mem:memory-hungry} GB, memory-hungry is at {share:memory-hungry}, so cpu-hungry is lower again at {share:cpu-hungry}. Only the shares at the moment of the allocation count.',
-        'memory-hungry 用了 {mem:memory-hungry} GB，份额达到 {share:memory-hungry}，cpu-hungry 只有 {share:cpu-hungry}，于是又轮到它。排序只看分配那一刻的份额。',
+        'With {mem:memory-hungry} GB, memory-hungry is at {share:memory-hungry}, so cpu-hungry is lower again at {share:cpu-hungry}. A role can also have a quota limit. It is offered nothing beyond that, even if CPUs are idle.',
+        'memory-hungry 用了 {mem:memory-hungry} GB，份额达到 {share:memory-hungry}，cpu-hungry 只有 {share:cpu-hungry}，于是又轮到它。角色还可以有配额上限：即使 CPU 闲置，也不会得到超出上限的资源。',
       ),
       notes: both(
         'Again ask first: 8/18 against 3/9. Most get it right from here on.',
@@ -160,8 +160,8 @@ export const WHO_IS_NEXT = lesson({
       subjects: [lastRowOf(userAction('setWeight')), highlight('share', 'cpu-hungry'), highlight('agent', 'agent-1')],
       title: both('A new weight kills no tasks', '修改权重不会终止任务'),
       text: both(
-        'The master only rescinds open offers. For the next ones, cpu-hungry’s {share:cpu-hungry} counts as {weighted:cpu-hungry}. A role can also have a quota limit: it is offered nothing beyond that, even if CPUs are idle.',
-        '管理节点只撤回未答复的邀约。此后 cpu-hungry 的 {share:cpu-hungry} 按 {weighted:cpu-hungry} 计算。角色还可以有配额上限：即使 CPU 闲置，超出上限的资源也不会提供给它。',
+        'The master only rescinds open offers. For the next ones, cpu-hungry’s {share:cpu-hungry} counts as {weighted:cpu-hungry}.',
+        '管理节点只撤回未答复的邀约。此后 cpu-hungry 的 {share:cpu-hungry} 按 {weighted:cpu-hungry} 计算。',
       ),
       task: {
         text: both('Add a second agent like the first.', '再增加一个同样的代理节点。'),
@@ -221,10 +221,7 @@ export const WHO_IS_NEXT = lesson({
       'An offer contains an agent’s free resources. Fairness emerges over many offers.',
       '邀约包含代理节点上的全部空闲资源，多轮分配后才趋于公平。',
     ),
-    both(
-      'A weight changes who is next, and a quota limit caps a role. Neither kills a task.',
-      '权重改变先后次序，配额上限限制角色的用量。两者都不会终止任务。',
-    ),
+    both('Weights and quota limits steer offers. They kill no task.', '权重和配额上限只影响邀约，不会终止任务。'),
   ],
   next: { setting: 'weight:B' },
   review: [
