@@ -82,7 +82,7 @@ export default {
   'item.no.healLink': 'Don’t repair cut links',
   'item.no.crashScheduler': 'Don’t stop the scheduler',
   'item.editEvents': 'Don’t add faults, roll back or edit the incident away',
-  'item.removeWork': 'Don’t remove apps, instances or frameworks, or shrink a batch framework’s tasks',
+  'item.removeWork': 'Don’t remove apps, instances, frameworks or batch work',
   'item.realisticValues': 'Use realistic values',
   'forbidden.faults':
     'Don’t break links, tamper with messages or make tasks fail. If you stop a component, restart it before the next event.',
@@ -116,8 +116,8 @@ export default {
   'found.used': 'added at {time}',
   'found.count': { one: 'your run ends with 1 task', other: 'your run ends with {count} tasks' },
   'found.instanceCount': {
-    one: 'your run ends with 1 healthy instance',
-    other: 'your run ends with {count} healthy instances',
+    one: 'you get 1 instance',
+    other: 'you get {count} instances',
   },
   'found.newCount': {
     one: 'your run ends with 1 instance of the new version',

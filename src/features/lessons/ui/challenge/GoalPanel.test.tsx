@@ -51,7 +51,7 @@ it('fills the placeholders of hints, the cause and the solution', async () => {
 it('says what it counts, and drops the rules once the goal is solved', async () => {
   const { app, user, until, add } = await openGoal()
   app.intents.setSettings({ reducedMotion: true })
-  await until(() => screen.getByText(/your run ends with 0 healthy instances/))
+  await until(() => screen.getByText(/you get 0 instances/))
   await user.click(screen.getByRole('button', { name: '3 rules' }))
   add(fixAt(7000))
   await until(() => screen.getByText('Solved'))
