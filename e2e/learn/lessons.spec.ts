@@ -48,7 +48,7 @@ function essentials({ region, lesson, mesoscope }: LessonPage, n: number): Locat
 }
 
 /** Between them, these point at everything that a phone places differently. */
-const ON_A_PHONE = ['who-is-next', 'two-acknowledgements', 'state-machines']
+const ON_A_PHONE = ['twelve-steps', 'who-is-next', 'two-acknowledgements', 'state-machines']
 
 const SCREENS = [
   { lang: 'en', locale: 'en-US', viewport: LAPTOP },

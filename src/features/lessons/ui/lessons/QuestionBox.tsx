@@ -8,6 +8,7 @@ import type { ReactNode } from 'react'
 import { Button } from '#ui/widgets/Button.tsx'
 import { Icon } from '#ui/widgets/Icon.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '#ui/widgets/context.ts'
+import { useScreenSize } from '#ui/widgets/media.ts'
 import { useScrollIntoView } from '#ui/widgets/useScrollIntoView.ts'
 import { isRepeatedClick } from './LessonButtons.tsx'
 import styles from './question.module.css'
@@ -43,6 +44,8 @@ export function QuestionBox(props: QuestionProps): ReactNode {
   const { t } = useWords('lessons')
   const { index, isJudged } = useChoice(props)
   const isPlayed = usePlayedAnswer() !== null
+  // While an answer plays, a phone's card has room only for the verdict.
+  const isScrolledAway = useScreenSize() === 'phone' && isPlayed
   const box = useScrollIntoView<HTMLDivElement>(isJudged, index)
   const choose = async (n: number): Promise<void> => {
     await chooseAnswer(app, n)
@@ -80,7 +83,9 @@ export function QuestionBox(props: QuestionProps): ReactNode {
         ) : null}
       </div>
       <div ref={box} aria-live="polite">
-        {isJudged ? <Verdict question={question} index={index} formatText={formatText} /> : null}
+        {isJudged ? (
+          <Verdict question={question} index={index} formatText={formatText} repeatsQuestion={isScrolledAway} />
+        ) : null}
       </div>
     </fieldset>
   )

@@ -12,8 +12,10 @@ interface VerdictProps {
   /** Index of the chosen answer; null without one. */
   readonly index: number | null
   readonly formatText: LessonTextFormatter
-  /** Whether it stands in a later part than its question. It then repeats the question, and quotes the answer. */
+  /** Whether it stands in a later part than its question. It then quotes the answer. */
   readonly isLater?: boolean
+  /** For a verdict whose question is out of view. */
+  readonly repeatsQuestion: boolean
 }
 
 /** Whether an answer's explanation describes a run that choosing the other answer does not show. */
@@ -23,7 +25,7 @@ function hasOwnRun(answer: Answer, other: Answer): boolean {
   return !sameJson(runOf(answer), runOf(other))
 }
 
-export function Verdict({ question, index, formatText, isLater }: VerdictProps): ReactNode {
+export function Verdict({ question, index, formatText, isLater, repeatsQuestion }: VerdictProps): ReactNode {
   const { t, gap } = useWords('lessons')
   const { answers = [], explanation } = question
   const chosen = answers[index ?? -1]
@@ -39,7 +41,7 @@ export function Verdict({ question, index, formatText, isLater }: VerdictProps):
   )
   return (
     <p className={styles.verdict} data-verdict={verdict}>
-      {isLater ? <span className={styles.asked}>{`${formatText(question.text)} `}</span> : null}
+      {repeatsQuestion ? <span className={styles.asked}>{`${formatText(question.text)} `}</span> : null}
       {verdict ? <strong>{`${t(verdict)}${gap}`}</strong> : null}
       {sentences.join(gap)}
     </p>
@@ -59,7 +61,7 @@ export function GuessVerdict({ lesson, askedAt }: GuessVerdictProps): ReactNode 
   if (!given || !question) return null
   return (
     <div className={styles.guess}>
-      <Verdict question={question} index={given.index} formatText={formatText} isLater />
+      <Verdict question={question} index={given.index} formatText={formatText} isLater repeatsQuestion />
     </div>
   )
 }
