@@ -51,7 +51,7 @@ async function nextParts(page, count) {
 async function lesson({ page, url, labels, save }) {
   await openLab(page, `${url}?lesson=duplicate`)
   await page.getByRole('region', { name: labels.lesson, exact: true }).waitFor()
-  await nextParts(page, 3)
+  await nextParts(page, 2)
   save('lesson', await take(page))
 }
 
