@@ -112,7 +112,9 @@ export function tasksUntil({ tasks }: Pick<Workload, 'tasks'>, ordinal: number):
 export function taskAt(history: History, framework: string, id: string, ordinal: number): Task | undefined {
   const newest = history.task(id, framework)
   if (!newest || stepAt(newest.steps, ordinal)) return newest
-  return tasksUntil(newest.workload, ordinal).findLast((task) => task.id === id)
+  return history
+    .tasksWithId(id, ordinal)
+    .findLast((task) => task.workload === newest.workload && stepAt(task.steps, ordinal))
 }
 
 /** Components, such as agents, that have had an outage up to a record. The history lists no others. */

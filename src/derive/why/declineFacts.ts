@@ -19,6 +19,7 @@ import { containsRanges, type Resources, portRanges, resourcesOf, toMilli } from
 import { type ScalarName, insufficientResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS, type NoMatchReason } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
+import { launchedUntil } from '../history/log.ts'
 import { stepAt } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
 import { sitesOfAgents } from './agentSnapshots.ts'
@@ -209,7 +210,7 @@ function occupantFacts(search: FitSearch, agents: readonly AgentFit[]): WhyFacts
   const snapshot = agents.find((fit) => isActive(fit) && isLarge(fit) && fitsWhenEmpty(search, fit))?.snapshot
   if (!snapshot) return {}
   const { agent, used } = snapshot
-  const tasks = historyOf(moment).tasksOn(agent)
+  const tasks = launchedUntil(historyOf(moment).tasksOn(agent), moment.ordinal)
   const isLive = ({ steps }: Task): boolean => (stepAt(steps, moment.ordinal)?.state ?? 'ended') !== 'ended'
   const isOwn = ({ framework, app }: Task): boolean =>
     framework === workload.framework && app === (workload.appState?.id ?? '')

@@ -9,7 +9,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { addResources, normalise, type Resources, resourcesOf, subtractResources, withRole } from '#model/resources.ts'
 import { historyOf } from '../history/history.ts'
-import { hasDied, stepAt, stopDecisionOf } from '../history/steps.ts'
+import { hasDied, isApp, stepAt, stopDecisionOf } from '../history/steps.ts'
 import { LASTING_MS } from '../history/thresholds.ts'
 import type { Task } from '../history/types.ts'
 import { hasStarted, isSchedulerGone, stateInMaster } from './connections.ts'
@@ -133,18 +133,20 @@ export function oldInstanceFacts(search: FitSearch): WhyFacts {
 export function hangingKillFacts(search: FitSearch): WhyFacts {
   const { moment, workload, agentFits } = search
   if (schedulerThrottleCause(search) || agentFits.filter(isActive).some(fitsIfOffersReturn)) return {}
-  const history = historyOf(moment)
   const hangs = (task: Task): boolean => {
-    if (task.app === '' || task.app === workload.appState?.id) return false
     const isOverdue = (stopDecisionOf(task, moment.ordinal)?.atMs ?? Infinity) + LASTING_MS <= moment.at
     if (!isOverdue) return false
     const step = stepAt(task.steps, moment.ordinal)
     return step?.state !== 'ended' && step?.state !== 'unreachable' && !hasDied(step)
   }
+  const otherApps = historyOf(moment).workloads.filter((one) => isApp(one) && one.id !== workload.appState?.id)
+  const hanging = otherApps
+    .flatMap(({ tasks }) => tasks.filter(hangs))
+    .sort((a, b) => a.acceptOrdinal - b.acceptOrdinal)
   const usedBy = ({ framework, id }: Task) => resourcesOf(masterTaskLookup(moment, framework)(id)?.resources ?? '')
   for (const fit of agentFits) {
     const { agent, availability } = fit.snapshot
-    const tasks = /active|unreachable/.test(availability) ? history.tasksOn(agent).filter(hangs) : []
+    const tasks = /active|unreachable/.test(availability) ? hanging.filter((task) => task.agent === agent) : []
     if (tasks.length === 0 || fitsIfOffersReturn(fit)) continue
     // A restarted master knows nothing of an agent's tasks until that agent registers again.
     if (!stateInMaster(moment, 'agent', agent).state?.startsWith('registered')) continue

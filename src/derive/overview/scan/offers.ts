@@ -117,12 +117,11 @@ export function demandAt(scan: Scan, workload: WorkloadLog, ordinal: number): De
   if (scheduler?.kind === 'marathon')
     return demandOfApp(appDefinitionAt(scan.trace, framework, id, ordinal), scheduler.flags)
   // A job has a part for each task spec. It needs room for the first part whose last task is not launched yet.
-  const launchedIds = new Set(
-    tasks.filter((task) => task.acceptOrdinal <= ordinal && !isForgotten(task, ordinal)).map((task) => task.id),
-  )
+  const isLaunched = (taskId: string): boolean =>
+    scan.history.tasksWithId(taskId, ordinal).some((task) => tasks.includes(task) && !isForgotten(task, ordinal))
   const specs = jobParts
     .filter(({ isStopped }) => !isStopped)
     .flatMap(({ spec }) => (isRecurring(spec) ? arrivedJobs([spec], scan.timeOf(ordinal)) : spec))
-  const nextSpec = specs.find((spec) => !launchedIds.has(taskIdOf(spec, (spec.count ?? 1) - 1)))
+  const nextSpec = specs.find((spec) => !isLaunched(taskIdOf(spec, (spec.count ?? 1) - 1)))
   return nextSpec ? demandOfTask(nextSpec, nextSpec.count ?? 1) : null
 }
