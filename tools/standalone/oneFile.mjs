@@ -11,6 +11,23 @@ const PAYLOAD_TAG = '<script type="text/plain" id="payload">'
 /** The file is 4% smaller than with zlib's best level. More iterations gain little. */
 const ZOPFLI = { numiterations: 1, blocksplitting: true }
 
+/**
+ * Writes four bytes as five digits, which is 6% shorter than base64. The digits are the characters from `(` to `|`,
+ * except that `~` stands for `<`, which could begin a tag. A last group of n bytes has n + 1 digits, as in Ascii85.
+ */
+function toBase85(bytes) {
+  const padded = Buffer.concat([bytes], 4 * Math.ceil(bytes.length / 4))
+  const digits = Buffer.alloc((padded.length / 4) * 5)
+  for (let group = 0; group < padded.length / 4; group += 1) {
+    let value = padded.readUInt32BE(4 * group)
+    for (let place = 4; place >= 0; place -= 1) {
+      digits[5 * group + place] = '('.charCodeAt(0) + (value % 85)
+      value = Math.floor(value / 85)
+    }
+  }
+  return digits.toString('ascii', 0, Math.ceil((bytes.length * 5) / 4)).replaceAll('<', '~')
+}
+
 /** The texts of loadErrors.ts in every language, as `[tag, texts]`. */
 async function loadErrors() {
   const { LANGUAGES } = await evaluate('src/content/locales/languages.ts')
@@ -65,7 +82,7 @@ async function pack(_options, bundle) {
   const around = [before + PAYLOAD_TAG, after]
   const texts = [...around, script, styles, licenses]
   if (texts.some((text) => text.includes('\0'))) this.error('The payload’s parts must not contain their separator, NUL')
-  const payload = Buffer.from(await gzipAsync(Buffer.from(texts.join('\0')), ZOPFLI)).toString('base64')
+  const payload = toBase85(await gzipAsync(Buffer.from(texts.join('\0')), ZOPFLI))
   this.emitFile({ type: 'asset', fileName: 'mesoscope.html', source: around.join(payload) })
 }
 

@@ -14,13 +14,23 @@ const fail = (key) => {
   document.body.replaceChildren(message)
   throw new Error(message.firstChild.textContent)
 }
-// gzip's checksum reveals a payload that is truncated or altered.
-const unpack = async (payload) => {
-  const binary = atob(payload)
-  const bytes = new Uint8Array(binary.length)
-  for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i)
-  return new Response(new Response(bytes).body.pipeThrough(new DecompressionStream('gzip'))).text()
+// The inverse of `toBase85` in oneFile.mjs. A mail program may have wrapped the line.
+const fromBase85 = (text) => {
+  const digits = text.replace(/\s/g, '').replaceAll('~', '<')
+  const groupCount = Math.ceil(digits.length / 5)
+  const padded = digits.padEnd(5 * groupCount, '|')
+  const zero = '('.charCodeAt(0)
+  const bytes = new DataView(new ArrayBuffer(4 * groupCount))
+  for (let group = 0; group < groupCount; group++) {
+    let value = 0
+    for (let place = 0; place < 5; place++) value = 85 * value + padded.charCodeAt(5 * group + place) - zero
+    bytes.setUint32(4 * group, value)
+  }
+  return new Uint8Array(bytes.buffer, 0, Math.floor((digits.length * 4) / 5))
 }
+// gzip's checksum reveals a payload that is truncated or altered.
+const unpack = async (payload) =>
+  new Response(new Response(fromBase85(payload)).body.pipeThrough(new DecompressionStream('gzip'))).text()
 // As on the served page, the lab's styles do not apply to the story.
 const addLabStyles = (textContent) => {
   const style = element('style', { textContent })
