@@ -110,3 +110,23 @@ it('keeps a port mapping and its health check together', async () => {
   fill(screen.getByLabelText(/^Ports/), '443')
   expect(form.doc).toMatchObject({ container: { portMappings: [portMappings[1]] }, healthChecks: [{ portIndex: 0 }] })
 })
+
+it.each([
+  ['its own port is deleted', { portIndex: 0 }, '443, 8080', 2],
+  ['its default port is deleted', {}, '443, 8080', 2],
+  ['its default port is moved', {}, '443, 80, 8080', 1],
+  ['its port gets another number', { portIndex: 1 }, '80, 444, 8080', 1],
+  ['it names its port by number', { port: 80 }, '443, 8080', undefined],
+  ['it runs a command', { protocol: 'COMMAND' }, '443, 8080', undefined],
+])('does not point a health check at another port if %s', async (_, check, ports, portIndex) => {
+  const form = await formOf({ ports: [80, 443, 8080], healthChecks: [check] })
+  fill(screen.getByLabelText(/^Ports/), ports)
+  expect(form.doc.healthChecks[0].portIndex).toBe(portIndex)
+})
+
+it('gives a health check its port back when the port is typed again', async () => {
+  const form = await formOf({ ports: [80, 443], healthChecks: [{ portIndex: 0 }] })
+  const field = screen.getByLabelText(/^Ports/)
+  await form.user.type(field, '{Backspace}{Backspace}81', { initialSelectionStart: 2, initialSelectionEnd: 2 })
+  expect(form.doc).toEqual({ ports: [81, 443], healthChecks: [{ portIndex: 0 }] })
+})

@@ -71,13 +71,27 @@ function withPorts(doc: Fields, ports: readonly EditedPort[], isUpdate?: boolean
 
 export const readPorts = (doc: Fields): string => [portsOf(doc)].flat().map(textOf).join(', ')
 
-/** A health check follows its port to a new position. */
+/** Marathon checks the first port unless a check names another. */
+function checkedPortIndex(check: unknown): unknown {
+  const usesIndex = memberAt(check, ['protocol']) !== 'COMMAND' && memberAt(check, ['port']) === undefined
+  return memberAt(check, ['portIndex']) ?? (usesIndex ? 0 : undefined)
+}
+
+/**
+ * A health check follows its port to a new position. If its port is deleted and another moves up, it gets an index
+ * past the last port, so that Marathon's error asks the user to choose one.
+ */
 export function writePorts(doc: Fields, text: string, isUpdate?: boolean, previousText?: string): Fields {
   const ports = editedPorts(asList(portsOf(doc)), text, previousText)
   let changed = withPorts(doc, ports, isUpdate)
   for (const [n, check] of asList(doc['healthChecks']).entries()) {
-    const portIndex = ports.findIndex(({ from }) => from === memberAt(check, ['portIndex']))
-    if (portIndex >= 0) changed = withValue(changed, ['healthChecks', n, 'portIndex'], portIndex)
+    const before = checkedPortIndex(check)
+    if (typeof before !== 'number') continue
+    const moved = ports.findIndex(({ from }) => from === before)
+    const isTakenByOther = (ports[before]?.from ?? -1) >= 0
+    const ifDeleted = isTakenByOther ? ports.length : before
+    const after = moved >= 0 ? moved : ifDeleted
+    if (after !== before) changed = withValue(changed, ['healthChecks', n, 'portIndex'], after)
   }
   return changed
 }
