@@ -1,5 +1,4 @@
 /** Finds out whether the cluster refused an action: it was not possible, or its request got an error response. */
-import { sameJson } from '#base/json.ts'
 import { type ActionRefusal, whyImpossibleAt } from '#model/errors/refusal.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
@@ -44,25 +43,20 @@ function errorResponse(trace: TraceStore, action: number): Refusal | null {
   return null
 }
 
-/** The refusals of a document's actions up to a time, by the action's index. */
+/** The refusals of a document's actions in a period, by the action's index. */
 export function refusalsOf(
   trace: TraceStore,
   document: ScenarioDocument,
   untilMs = Infinity,
+  fromMs = 0,
 ): ReadonlyMap<number, Refusal> {
   const refusals = new Map<number, Refusal>()
   for (const [record, index] of actionIndexesByRecord(trace, document, untilMs)) {
+    if ((trace.at[record] as number) < fromMs) continue
     const refusal = refusalAt(trace, record)
     if (refusal) refusals.set(index, refusal)
   }
   return refusals
-}
-
-/** The refusal of an action that was just added to a document; null if it was carried out, or is not in the trace. */
-export function refusalOfAction(trace: TraceStore, document: ScenarioDocument, action: object): Refusal | null {
-  const newest = document.actions?.findLastIndex((other) => sameJson(other, action))
-  const [record] = [...actionIndexesByRecord(trace, document)].findLast(([, index]) => index === newest) ?? []
-  return record === undefined ? null : refusalAt(trace, record)
 }
 
 function refusalAt(trace: TraceStore, record: number): Refusal | null {

@@ -41,7 +41,7 @@ export function performGroupAction(
   const [first] = drafts
   if (drafts.length === 1) return void performUserAction(app, words, first)
   const { send } = liveStore.getState()
-  const report = (atMs: number): void => void reportRefusal(app, words, first, atMs, label)
+  const report = (atMs: number): void => void reportRefusal(app, words, drafts, atMs, label)
   if (send && isAtPresent(app.store.getState())) return void send(drafts as readonly Omit<Action, 'atMs'>[], report)
   const { document } = currentBranch(app.store.getState())
   const { actions: earlier = [] } = document

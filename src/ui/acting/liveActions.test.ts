@@ -9,6 +9,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { removalMenuEntry } from '../editing/removals.ts'
 import { openText } from '../panels/edit/import/openFiles.ts'
 import { fixChoice } from '../panels/explain/why/fixSearch.ts'
+import { performGroupAction } from './groupActions.ts'
 import { performUserAction } from './perform.ts'
 
 const WORDS = makeWords('en', await loadDictionary('en'))
@@ -46,6 +47,23 @@ it('reports that a live Marathon has refused an action', async () => {
   await vi.waitFor(() => {
     work()
     expect(noticeKeys()).toEqual(['notice.actionRefused'])
+  })
+})
+
+it('reports each refusal among the actions of a live fix', async () => {
+  const { app, work, send } = openLive()
+  const drafts = [
+    { do: 'submitApp', framework: 'marathon', app: { id: '/web', cmd: 'sleep 9' } },
+    { do: 'submitApp', framework: 'marathon', app: { id: '/db' } },
+    { do: 'restartApp', framework: 'marathon', app: '/none' },
+  ]
+  performGroupAction(app, WORDS, drafts, 'Fix')
+  send.mock.calls[0][1](5400)
+  const actions = drafts.map((draft, n) => ({ ...draft, atMs: 5400 + n }))
+  applyLiveDocument(app.opener.writer, { ...PLAYGROUND, actions, untilMs: 8000 })
+  await vi.waitFor(() => {
+    work()
+    expect(app.store.getState().notices.map(({ params }) => params.status)).toEqual([422, 404])
   })
 })
 

@@ -1,7 +1,7 @@
 // @module-tag long
 import { TRAITS } from '#model/actions/traits.ts'
 import { describe, expect, it } from 'vitest'
-import { refusalOfAction } from '#derive/actionRefusal.ts'
+import { refusalsOf } from '#derive/actionRefusal.ts'
 import { ACTION_NAMES, type ActionName } from '#model/actions/actions.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { withAction } from '#model/scenario/edit.ts'
@@ -49,7 +49,7 @@ function submitted(document: ScenarioDocument, name: ActionName, at: number, now
   if (!read.ok) throw new Error(`${read.key} is not valid JSON`)
   const acted = withAction(document, { ...read.act, atMs: at + 1 } as Action)
   const { trace } = run(acted, at + 500)
-  expect(refusalOfAction(trace, acted, acted.actions.at(-1)), name).toBeNull()
+  expect(refusalsOf(trace, acted).get(acted.actions.length - 1), name).toBeUndefined()
   return acted
 }
 
@@ -184,7 +184,7 @@ describe('a refusal', () => {
   ])('is found with its reason: %#', (document, action, status, reason) => {
     const acted = withAction(document, { ...action, atMs: NOW } as Action)
     const { trace } = run(acted, NOW + 500)
-    const refusal = refusalOfAction(trace, acted, { ...action, atMs: NOW })
+    const refusal = refusalsOf(trace, acted).get(acted.actions.findLastIndex(({ atMs }) => atMs === NOW))
     expect(refusal?.status).toBe(status)
     expect(JSON.stringify(refusal?.reasons)).toMatch(reason)
   })

@@ -84,8 +84,8 @@ function submitToOpenCluster(page: App, words: Words, files: readonly ReadFile[]
       page.intents.notify({ key: 'notice.import.firstMarathon', params: { name: marathon.id }, tone: 'warning' })
     showImportResult(page, submissions, { openInNewCluster, changedAtMs: atMs - 1 })
     // The list of imported apps shows refusals itself.
-    const [first] = actions
-    if (first && page.panels.getState().dialog?.name !== 'plan') void reportRefusal(page, words, first, atMs)
+    const isListed = page.panels.getState().dialog?.name === 'plan'
+    if (actions.length > 0 && !isListed) void reportRefusal(page, words, actions, atMs)
   })
 }
 
