@@ -6,7 +6,7 @@
  * An original is used only if the link is its redacted form, so that an address opens the same run in every browser.
  * The reference has nothing of the original: with its hash, a recipient could test guesses of a password.
  */
-import { builtInValues, redactTogether } from '#content/scenarios/redaction.ts'
+import { builtInValues, redactForSharing, redactTogether } from '#content/scenarios/redaction.ts'
 import { parseFragment } from '#model/link/fragment.ts'
 import type { DecodedLink } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -37,6 +37,9 @@ async function branchesOf({ writer, persistence }: Opener, workspace: string) {
 
 const NO_PUBLIC_VALUES: ReadonlySet<string> = new Set()
 
+/** Drops the number of each placeholder, and the archive suffix after it. */
+const withBlankPlaceholders = (text: string): string => text.replace(/redacted-\d+(?:\.\w+)*/g, 'redacted')
+
 /** `before`: the documents that the link has redacted before this one. */
 function findOriginal(
   linked: ScenarioDocument,
@@ -46,19 +49,23 @@ function findOriginal(
   // A user can add `seed=` to an address.
   const withSeed = ({ seed: _seed, ...version }: ScenarioDocument): ScenarioDocument =>
     linked.seed === undefined ? version : { ...version, seed: linked.seed }
-  const findWith = (publicValues: ReadonlySet<string>): ScenarioDocument | undefined => {
+  const findWith = (publicValues: ReadonlySet<string>, normalise = withRenumberedPlaceholders) => {
     const redacted = (document: ScenarioDocument) =>
       redactTogether([...before, document], publicValues).at(-1) as ScenarioDocument
     // An address from an earlier release has fewer placeholders, so it is redacted again.
-    const linkedText = withRenumberedPlaceholders(printScenario(redacted(linked)))
+    const linkedText = normalise(printScenario(redacted(linked)))
     const isOriginal = (version: ScenarioDocument): boolean => {
       const shared = redacted(version)
-      return sameDocument(shared, linked) || withRenumberedPlaceholders(printScenario(shared)) === linkedText
+      return sameDocument(shared, linked) || normalise(printScenario(shared)) === linkedText
     }
     return versions.find(isOriginal) ?? versions.map(withSeed).find(isOriginal)
   }
   // An earlier release also replaced the values that have become built-in since.
-  return findWith(builtInValues()) ?? findWith(NO_PUBLIC_VALUES)
+  const exact = findWith(builtInValues()) ?? findWith(NO_PUBLIC_VALUES)
+  if (exact) return exact
+  // 1.11 replaced a URI in parts, so its link does not show that the URI equals another value, or how it ends.
+  const isFromEarlierRelease = !sameDocument(redactForSharing(linked).document, linked)
+  return isFromEarlierRelease ? findWith(NO_PUBLIC_VALUES, withBlankPlaceholders) : undefined
 }
 
 /** `lacksOriginals`: the workspace is the user's own, but the run that the link contains is not stored. */
