@@ -103,8 +103,16 @@ describe('the forecast', () => {
   })
 })
 
-it('leaves the resources of a launch under way to that launch, at each of its steps', () => {
-  const first = submit(7000, { id: '/first', cpus: 3, mem: 128 })
+const FIRST = submit(7000, { id: '/g/first', cpus: 3, mem: 128 })
+const submitGroup = (...apps) => ({ atMs: 7000, do: 'submitGroup', framework: 'marathon', group: { id: '/g', apps } })
+const NEVER_HEALTHY = { ...FIRST.app, healthChecks: [{ protocol: 'COMMAND', command: { value: 'false' } }] }
+const DEPENDENT = { id: 'second', cmd: 'sleep 9', cpus: 1, dependencies: ['/g/first'] }
+
+it.each([
+  ['an app', FIRST],
+  ['a group', submitGroup(FIRST.app)],
+  ['a group whose second app has to wait', submitGroup(NEVER_HEALTHY, DEPENDENT)],
+])('leaves the resources of a launch under way to that launch, at each of its steps: %s', (_, first) => {
   const document = cluster([{ id: 'a', resources: 'cpus:4;mem:4096' }], [first], { untilMs: 12_000 })
   const end = momentOf(document, 12_000)
   const app = appJson(parseApp({ id: '/next', cmd: 'sleep 9', cpus: 1, instances: 2 }).value)

@@ -1,7 +1,11 @@
 /** Subtracts what launches will take that the master does not know of yet, so that a forecast does not promise it. */
-import { emptyClusterOf } from '#model/marathon/answer.ts'
+import { fieldOf } from '#base/json.ts'
+import { type ClusterView, emptyClusterOf } from '#model/marathon/answer.ts'
+import { dependsOn } from '#model/marathon/dependencies.ts'
+import { changeGroup } from '#model/marathon/group.ts'
 import { parseRunSpec } from '#model/marathon/pod.ts'
 import { definitionOfAction } from '#model/marathon/appRequest.ts'
+import type { App } from '#model/marathon/shape.ts'
 import { appJson } from '#model/marathon/write.ts'
 import { IN_FLIGHT_MS } from '../history/steps.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -43,16 +47,30 @@ export function afterLaunchesUnderWay(moment: TraceMoment, agents: readonly Agen
   return remaining
 }
 
+/** The apps and pods that a request launches at once. An app of a group first waits for its dependencies. */
+function launchedBy(action: object, cluster: ClusterView): readonly App[] {
+  const definition = definitionOfAction(action)
+  if (definition) {
+    const parsed = parseRunSpec(definition, cluster)
+    return parsed.ok ? [parsed.value] : []
+  }
+  const group = fieldOf(action, 'group')
+  const change = group ? changeGroup(group, cluster) : null
+  if (!change?.ok) return []
+  const { apps, dependencies } = change.value
+  return apps.filter((app) => !apps.some((other) => dependsOn(app, other.id, dependencies)))
+}
+
 /** New apps and pods whose request has not reached Marathon yet. */
 function submissionsInFlight({ scenario, trace, ordinal, at }: TraceMoment): readonly PendingWorkload[] {
   const recent = scenario.actions.filter(({ atMs }) => atMs > at - IN_FLIGHT_MS && atMs <= at)
   return recent.flatMap((action) => {
     const spec = scenario.frameworks.find(({ id }) => 'framework' in action && id === action.framework)
-    const definition = definitionOfAction(action)
-    if (spec?.kind !== 'marathon' || !definition) return []
-    const parsed = parseRunSpec(definition, emptyClusterOf(spec))
-    if (!parsed.ok || appAt(trace, spec.id, parsed.value.id, ordinal)) return []
-    const { roles, demand } = marathonNeeds(spec, appJson(parsed.value))
-    return { ...emptyWorkloadOf(spec), roles, demand, wanted: demand.instances, awaitingOfferCount: demand.instances }
+    if (spec?.kind !== 'marathon') return []
+    const unknown = launchedBy(action, emptyClusterOf(spec)).filter(({ id }) => !appAt(trace, spec.id, id, ordinal))
+    return unknown.map((app) => {
+      const { roles, demand } = marathonNeeds(spec, appJson(app))
+      return { ...emptyWorkloadOf(spec), roles, demand, wanted: demand.instances, awaitingOfferCount: demand.instances }
+    })
   })
 }
