@@ -30,9 +30,7 @@ export function revise(
   const isBackAtStart = sameJson(undo.at(-1), document)
   const issues = applyNewEdit(writer, isBackAtStart ? undo.slice(0, -1) : undo, document)
   if (issues.length > 0) return acceptOrReport(writer, issues, onRefused)
-  for (const { id, parent, relation } of Object.values(writer.session.branches))
-    if (parent === branch.id && !relation) writer.setBranch(id, { relation: 'diverged' })
-  if (outdatesName(writer.session, branch, document)) {
+  if (branch.relation === 'older' || outdatesName(writer.session, branch, document)) {
     setReturnPoint(writer, writer.session.cursor) // Undo brings the name back.
     writer.setBranch(branch.id, branchNameFields(editedName(writer.session)))
   }

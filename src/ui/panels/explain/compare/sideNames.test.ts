@@ -46,6 +46,25 @@ it('calls a parent Before only until its own past is edited', () => {
   expect(names()).toEqual(['main', 'Seed 7'])
 })
 
+it('calls a parent Before only until it is edited at the cursor', () => {
+  const { app, names } = open()
+  openBranch(app, { ...OPENED, seed: 7 }, 'Seed 7', { pausedAtMs: 0 })
+  app.intents.switchBranch('b0')
+  app.intents.edit({ ...OPENED, untilMs: 90_000 }, 'Longer', 'b0')
+  expect(names()).toEqual(['Before', 'Seed 7'])
+  app.intents.edit(withDcosTimeouts(OPENED), 'Edited', 'b0')
+  expect(names()).toEqual(['main', 'Seed 7'])
+})
+
+it('calls neither branch Before or After once the older one is edited', () => {
+  const { app, names } = open()
+  revise(app.opener.writer, { ...OPENED, seed: 7 })
+  compareWithDocument(app, OPENED, 'Before the edit')
+  app.intents.switchBranch('b1')
+  revise(app.opener.writer, withDcosTimeouts(OPENED))
+  expect(names().join()).not.toMatch(/Before|After/)
+})
+
 it('stores which branch is older, and recognises that of an earlier release', () => {
   const { app } = open()
   compareWithDocument(app, { ...OPENED, seed: 7 }, 'Renamed')
