@@ -44,6 +44,13 @@ describe('a healthy upgrade', () => {
     }
   })
 
+  it('is called a rollback after it was cancelled', () => {
+    const document = cluster([agents(3)], [...checked, ask(101_000, 'cancelDeployment', { app: '/web' })])
+    const { en, zh } = answerAt(document, 102, WEB)
+    expect(en).toMatch(/the rollback finishes at .*\n\/web is being rolled back: /)
+    expect(en + zh).not.toMatch(/upgrade|升级/)
+  })
+
   it('has no end if that lies beyond the budget', () => {
     const answer = answerAt(read('two-runnings'), 40, WEB, { ...FULL_BUDGET, maxRuns: 0, nextEvents: 1 })
     expect(answer).not.toHaveProperty('upgradeEndsAtMs')
