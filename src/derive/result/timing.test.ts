@@ -85,3 +85,16 @@ it('does not blame a health check for the time after it has passed', () => {
   const end = pauseAfter({ ...START.document, actions }, 60_000)
   expect(secondsOf(ofWeb(end))).toMatchObject({ health: 15, master: 31 })
 })
+
+it('does not call the wait for a health check a late status update if the master crashes during the pull', () => {
+  const actions = [
+    { ...submit('/web', CHECKED), atMs: 10_000 },
+    { do: 'crashMaster', atMs: 11_500 },
+    { do: 'restartMaster', atMs: 60_000 },
+  ]
+  const document = { ...START.document, actions }
+  const during = secondsOf(ofWeb(momentsOf({ ...document, untilMs: 30_000 })(25_000)))
+  const end = secondsOf(ofWeb(pauseAfter(document, 60_000)))
+  expect([during.reporting, end.reporting, end.health]).toEqual([undefined, undefined, 15])
+  expect(during.health).toBeGreaterThan(5)
+})
