@@ -5,11 +5,13 @@ import type { BuiltInLesson } from '#features/lessons/content/lessons/index.ts'
 import { scoreOf } from '#features/lessons/derive/questions.ts'
 import { resultText } from '#features/lessons/derive/results.ts'
 import type { LessonText } from '#model/lesson/text.ts'
-import type { Learning } from './learning.ts'
+import type { Learning, LessonRecord } from './learning.ts'
+
+const firstAnswersIn = (record?: LessonRecord) => ({ ...record?.answers, ...record?.firstAnswers })
 
 /** Counts the questions whose first answer is stored. Empty if there is none. */
 function totalText(words: Words, course: readonly BuiltInLesson[], { lessons }: Learning): string {
-  const scores = course.map((lesson) => scoreOf(lesson, lessons[lesson.id]?.answers ?? {}))
+  const scores = course.map((lesson) => scoreOf(lesson, firstAnswersIn(lessons[lesson.id])))
   const right = scores.reduce((sum, score) => sum + score.right, 0)
   const count = scores.reduce((sum, { total, skippedParts }) => sum + total - skippedParts.length, 0)
   return count === 0 ? '' : words.with('lessons').t('result.total', { right, count })
@@ -24,7 +26,7 @@ export function courseResultText(words: Words, course: readonly BuiltInLesson[],
     const title = format(lesson.title)
     if (lesson.difficulty) return t(record?.done ? 'result.solved' : 'result.unsolved', { title })
     return record
-      ? resultText(words, lesson, record.answers ?? {}, () => format, record.answered)
+      ? resultText(words, lesson, firstAnswersIn(record), () => format, record.answered)
       : title + colon + t('result.notStarted')
   })
   const heading = [t('result.course'), totalText(words, course, learning)].filter(Boolean).join('\n')

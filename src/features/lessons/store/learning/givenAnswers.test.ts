@@ -1,7 +1,9 @@
 import { DRAINING } from '#features/lessons/content/lessons/draining.ts'
 import { TWO_ACKNOWLEDGEMENTS } from '#features/lessons/content/lessons/two-acknowledgements.ts'
 import { scoreOf } from '#features/lessons/derive/questions.ts'
+import { WORDS } from '#store/playback/watching.fixture.ts'
 import { expect, it } from 'vitest'
+import { courseResultText } from './courseResult.ts'
 import { ImpatientUser } from './impatience.fixture.ts'
 import { learnerProgressStore, NOTHING_LEARNT, parseLearning, printLearning, sanitizeAnswers } from './learning.ts'
 import { mergedLearning } from './learningMerge.ts'
@@ -90,6 +92,18 @@ it('calls a lesson seen at its end, and completed once each question was answere
   expect(stateAfter(1, {})).toBe('started')
   expect(stateAfter(4, { 1: { index: null, isJudged: false }, 4: ANSWER })).toBe('seen')
   expect(stateAfter(1, { 1: ANSWER })).toBe('completed')
+})
+
+it('keeps the first answers in the course’s result when a lesson is taken again', async () => {
+  const store = learnerProgressStore((await learner()).app)
+  const result = () => courseResultText(WORDS, [DRAINING], parseLearning(printLearning(store.getState())))
+  // As stored by an earlier release.
+  const record = { reached: 5, done: true, answered: [1, 4], answers: { 1: ANSWER, 4: ANSWER } }
+  store.setState({ lessons: { draining: record } })
+  const first = result()
+  saveProgress(store, DRAINING, 1, { 1: { index: 1, isJudged: true } })
+  saveProgress(store, DRAINING, 2, { 1: { index: 1, isJudged: true } })
+  expect(result()).toBe(first)
 })
 
 it('keeps a lesson completed that an earlier release has ticked', async () => {

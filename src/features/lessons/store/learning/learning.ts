@@ -25,6 +25,8 @@ export interface LessonRecord {
   readonly answered?: readonly number[]
   /** The answers in `run`. */
   readonly answers?: GivenAnswers
+  /** The first judged answer to each question, in any run. */
+  readonly firstAnswers?: GivenAnswers
   /** Storage id of the lesson's newest run; absent in records of older versions. */
   readonly run?: string
 }
@@ -86,12 +88,13 @@ function sanitizeLearning(value: Readonly<Record<string, unknown>>): Learning {
   const { current, lessons, predicted, missed, predicting, cleared } = value
   return {
     current: typeof current === 'string' && isValidId(current) ? current : null,
-    lessons: sanitizeEntries(lessons, ({ reached, done, run, answered, answers }) => ({
+    lessons: sanitizeEntries(lessons, ({ reached, done, run, answered, answers, firstAnswers }) => ({
       reached: toCount(reached),
       done: done === true,
       ...(typeof run === 'string' && isValidId(run) ? { run } : {}),
       ...(Array.isArray(answered) ? { answered: answered.slice(0, MAX_ENTRIES).filter(Number.isInteger) } : {}),
       ...(isPlainObject(answers) ? { answers: sanitizeAnswers(answers) } : {}),
+      ...(isPlainObject(firstAnswers) ? { firstAnswers: sanitizeAnswers(firstAnswers) } : {}),
     })),
     predicted: sanitizeEntries(predicted, ({ right, wrong }) => ({ right: toCount(right), wrong: toCount(wrong) })),
     missed: sanitizeMissed(missed),

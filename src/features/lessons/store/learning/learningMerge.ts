@@ -12,7 +12,8 @@ function mergeRecords<T>(a: Readonly<Record<string, T>>, b: typeof a, combine: (
 /** Other fields, such as the id of the lesson's stored run, come from `a` if it has them. */
 function further(a: LessonRecord, b: LessonRecord): LessonRecord {
   const answered = a.answered && b.answered && { answered: [...new Set([...a.answered, ...b.answered])] }
-  return { ...b, ...a, ...answered, reached: Math.max(a.reached, b.reached), done: a.done || b.done }
+  const first = a.firstAnswers && b.firstAnswers && { firstAnswers: { ...b.firstAnswers, ...a.firstAnswers } }
+  return { ...b, ...a, ...answered, ...first, reached: Math.max(a.reached, b.reached), done: a.done || b.done }
 }
 
 /** A lesson that this tab has not touched takes its run and its answers from the tab that has. */

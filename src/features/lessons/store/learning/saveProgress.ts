@@ -13,6 +13,11 @@ function updateRecord(store: LearningStore, id: string, change: (before: LessonR
   if (!sameJson(before, after)) store.setState({ lessons: { ...lessons, [id]: after } })
 }
 
+/** A guess can still change, and a skipped question can still be answered. */
+function judgedOnly(answers: GivenAnswers = {}): GivenAnswers {
+  return Object.fromEntries(Object.entries(answers).filter(([, { index, isJudged }]) => isJudged && index !== null))
+}
+
 /**
  * Records the part reached, and the answers if there are any to record. A lesson is completed at its last part, once
  * every question is answered.
@@ -26,7 +31,9 @@ export function saveProgress(store: LearningStore, lesson: Lesson, partIndex: nu
       (part) => before.answered?.includes(part) || Number.isInteger(answers?.[part]?.index),
     )
     const done = before.done || (reached >= lesson.parts.length && answered.length === questions.length)
-    return { reached, done, ...(questions.length > 0 && { answered, answers: answers ?? before.answers ?? {} }) }
+    if (questions.length === 0) return { reached, done }
+    const firstAnswers = { ...judgedOnly(answers), ...judgedOnly(before.answers), ...before.firstAnswers }
+    return { reached, done, answered, answers: answers ?? before.answers ?? {}, firstAnswers }
   })
 }
 
