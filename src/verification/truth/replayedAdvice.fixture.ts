@@ -301,7 +301,7 @@ function happensAsStated({ text, document, asked, fromMs }: Statement): boolean 
   const timeout = /launch timeout kills a task at ([\d,.]+) s/.exec(text)?.[1]
   if (timeout)
     return timesOutAt(Number(timeout.replace(',', '')) * 1000, document) && periodsHold(text, document, subject)
-  const upgradeEnd = /upgrade finishes at ([\d,.]+) s/.exec(text)?.[1]
+  const upgradeEnd = /(?:upgrade|rollback) finishes at ([\d,.]+) s/.exec(text)?.[1]
   if (upgradeEnd) return endsUpgradeAt(Number(upgradeEnd.replace(',', '')) * 1000, document, asked)
   const [, count, total, complete, seconds = ''] = STATED_EVENT.exec(text) ?? []
   // "The replacements" and "the new instances" are all that are wanted.
