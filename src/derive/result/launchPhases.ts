@@ -11,7 +11,8 @@ import { launchPeriod } from '../overview/lines/launchTime.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { stretchesOf } from '../waits/waits.ts'
 import type { Context } from './context.ts'
-import { awaitsLaunch, isOutage, isWaiting, kindOfWait, type Phase, phasesOfLaunch } from './phases.ts'
+import { isOutage } from './outageParts.ts'
+import { awaitsLaunch, isWaiting, kindOfWait, type Phase, phasesOfLaunch } from './phases.ts'
 import { workloadOfChapter } from './subject.ts'
 
 type RunAt = Pick<Context, 'now' | 'scan'>
