@@ -8,6 +8,10 @@ export function isPlainObject(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
+export function isObjectList(value: unknown): value is readonly Fields[] {
+  return Array.isArray(value) && value.every(isPlainObject)
+}
+
 export function asObject(value: unknown): Fields | undefined {
   return isPlainObject(value) ? value : undefined
 }

@@ -2,7 +2,6 @@
  * Common checks for requests to the master's APIs of version 1: method, headers and JSON. Source: master/http.cpp,
  * api, scheduler.
  */
-import { isPlainObject } from '#base/json.ts'
 import type { HttpRequest, Reply } from './http.ts'
 
 export function textReply(status: number, text = ''): Reply {
@@ -21,10 +20,6 @@ export function methodOrTypeRefusal({ method, headers }: HttpRequest): Reply | n
   const type = headers['content-type']
   if (type === undefined) return textReply(400, "Expecting 'Content-Type' to be present")
   return /^application\/json\b/i.test(type) ? null : textReply(415, JSON_ONLY_MESSAGE)
-}
-
-export function isObjectList(value: unknown): boolean {
-  return Array.isArray(value) && value.every(isPlainObject)
 }
 
 export function acceptsJson({ headers }: HttpRequest): boolean {

@@ -1,14 +1,10 @@
 /** Diffs two JSON documents into a list of changed fields, to show what a new version of an app changes. */
-import { type Fields, isPlainObject, sameJson } from '#base/json.ts'
+import { type Fields, isObjectList, isPlainObject, sameJson } from '#base/json.ts'
 import type { FieldChange } from './trace/causes.ts'
-
-function isListOfObjects(value: unknown): value is readonly Fields[] {
-  return Array.isArray(value) && value.every(isPlainObject)
-}
 
 /** Objects are compared by key, and equally long lists of objects by index; any other value is one field. */
 function membersOf(from: unknown, to: unknown): readonly [Fields, Fields] | null {
-  if (isListOfObjects(from) && isListOfObjects(to) && from.length === to.length)
+  if (isObjectList(from) && isObjectList(to) && from.length === to.length)
     return [Object.fromEntries(from.entries()), Object.fromEntries(to.entries())]
   const [before, after] = [from ?? {}, to ?? {}]
   return isPlainObject(before) && isPlainObject(after) ? [before, after] : null

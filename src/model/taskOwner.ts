@@ -12,9 +12,10 @@ const BCS_TASK = /^(\d{19})\.\d+\.(\d+\.([^.]+)\..*)$/
 /** `INDEX.NAME.NAMESPACE.CLUSTER.TIME`: a taskgroup and its executor. */
 const BCS_GROUP = /^\d+\.([^.]+)\..*\.\d{19}$/
 const BCS_LONG_ID = /^(?:\d+\.)+([^.]+\.[^.]+)\.(.*?)(?:\.\d{19})?$/
-/** `SAFE_PATH.instance-UUID` and `instance-SAFE_PATH.UUID`. The safe path of `/prod/web` is `prod_web`. */
+/** `SAFE_PATH.instance-UUID`. The safe path of `/prod/web` is `prod_web`. */
 const MARATHON_INSTANCE = /^(.+)\.(?:instance|marathon)-[0-9a-f-]{36}$/
-const POD_EXECUTOR = /^instance-(.+)\.[0-9a-f-]{36}$/
+/** `instance-SAFE_PATH.UUID`: the executor of a pod's instance. */
+export const POD_EXECUTOR = /^instance-(.+)\.([0-9a-f-]{36})$/
 
 /** Null for an id of another form. With `kind`, only the form of that kind of framework counts. */
 export function ownerOfTaskId(id: string, kind?: FrameworkSpec['kind']): TaskName | null {

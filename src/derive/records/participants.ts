@@ -13,7 +13,7 @@
  *     executor:E@agent-1        executor  executor   executor
  *     task:T                    task      executor   process         (the task's OS process)
  */
-import { appOfId, ownerOfTaskId } from '#model/taskOwner.ts'
+import { appOfId, ownerOfTaskId, POD_EXECUTOR } from '#model/taskOwner.ts'
 import { baseComponentOf, ownerOf, type Role, roleOf } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
 import { DEPTH } from './depths.ts'
@@ -59,8 +59,6 @@ export interface TraceParticipant {
   readonly instance: string | null
 }
 
-/** A Marathon pod's executor is `instance-POD.UUID`; its instance is `POD.instance-UUID`. */
-const POD_EXECUTOR = /^instance-(.+)\.([0-9a-f-]{36})$/
 const KIND_AND_KEY = /^\/([^:]+):?(.*)$/
 
 export function parseParticipant(id: string, agents: ReadonlySet<string>): TraceParticipant {

@@ -1,5 +1,5 @@
 /** The master's operator API, version 1, in JSON. Source: master/http.cpp, api; master/validation.cpp, validate. */
-import { asObject, asObjects, asText, type Fields, parseOrUndefined } from '#base/json.ts'
+import { asObject, asObjects, asText, type Fields, isObjectList, parseOrUndefined } from '#base/json.ts'
 import { unwrapId, withoutNulls } from '#model/scheduler/reader.ts'
 import { VERSION } from '#sim/components/master/answers/agents.ts'
 import { flagsAnswer } from '#sim/components/master/answers/flags.ts'
@@ -15,7 +15,7 @@ import { masterView, type MasterView } from '#sim/components/master/answers/view
 import type { HttpRequest, Reply, Response } from '../http.ts'
 import { serverInfoFor } from '../served.ts'
 import type { Session } from '../session.ts'
-import { acceptsJson, isObjectList, JSON_ONLY_MESSAGE, NOT_JSON, textReply, methodOrTypeRefusal } from '../v1.ts'
+import { acceptsJson, JSON_ONLY_MESSAGE, NOT_JSON, textReply, methodOrTypeRefusal } from '../v1.ts'
 import {
   deactivateAgent,
   drainAgent,
