@@ -32,7 +32,11 @@ interface Visited {
   readonly index: number
 }
 
-export function openTab(address: string | Visited, entryStorage = memoryStorage(), { reducedMotion = false } = {}) {
+export function openTab(
+  address: string | Visited,
+  entryStorage = memoryStorage(),
+  { reducedMotion = false, storage = webStorage() } = {},
+) {
   const start = typeof address === 'string' ? { entries: [{ hash: address, state: null }], index: 0 } : address
   const entries: Visited['entries'] = start.entries
   let { index } = start
@@ -66,13 +70,14 @@ export function openTab(address: string | Visited, entryStorage = memoryStorage(
   show(index)
   const parts = { location, history, performance, sessionStorage: webStorage(), document: new EventTarget() }
   const window = Object.assign(new EventTarget(), parts) as unknown as Window
-  const storage = webStorage()
   const near = nearApp({ storage, entryStorage })
   if (reducedMotion) near.app.intents.setSettings({ reducedMotion })
   onTestFinished(near.app.playback.start())
   void startApp(near.app, { window, storage, makeWorker: near.app.makeWorker })
   return {
     ...near,
+    /** Its `localStorage`. */
+    storage,
     location,
     /** Back (-1) or Forward (1). */
     go,

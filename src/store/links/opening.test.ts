@@ -43,6 +43,20 @@ describe('opening a link', () => {
   })
 })
 
+it.each([
+  ['first-app?v=1&at=240&view=overview', false, 'overview'],
+  ['first-app?v=1&at=240', false, 'sequence'],
+  ['first-app?v=1&depth=2', false, 'sequence'],
+  ['two-frameworks?v=1', false, 'overview'],
+  ['first-app?v=1', true, 'sequence'],
+  ['first-app?v=1&view=overview', true, 'overview'],
+])('the link to %s (embedded: %s) opens the view %s', async (link, embed, view) => {
+  const { app } = nearApp()
+  app.store.setState({ embed })
+  await openLink(app.opener, `#/s/${link}`, { restore: false })
+  expect(app.page.getState().view).toBe(view)
+})
+
 describe('a link that may play', () => {
   it.each([
     ['a scenario', '#/s/first-app?v=1', true],

@@ -1,6 +1,9 @@
 // @module-tag long
+import { makeRng, nextInt } from '#base/rng.ts'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { runCommand } from '../commands/commands.ts'
 import { memoryStorage } from '../persistence/memoryStorage.ts'
+import { momentOf } from '../playback/moment.ts'
 import { offersReturn } from '../playback/past.ts'
 import { closeDialog, openDialog } from '../session/openPanels.ts'
 import { closeWhatIf, openWhatIf } from '../session/openWhatIf.ts'
@@ -19,8 +22,8 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-async function userAt(address = LINK, storage = memoryStorage()) {
-  const tab = openTab(address, storage, { reducedMotion: true })
+async function userAt(address = LINK, entryStorage = memoryStorage(), storage?) {
+  const tab = openTab(address, entryStorage, { reducedMotion: true, storage })
   const { app } = tab
   const rest = async (...moves) => {
     for (const move of moves) move()
@@ -41,7 +44,9 @@ async function userAt(address = LINK, storage = memoryStorage()) {
     ...tab,
     rest,
     back: () => rest(() => tab.go(-1)),
-    reload: () => userAt(tab.visited(), storage),
+    reload: () => userAt(tab.visited(), entryStorage, tab.storage),
+    newTab: () => userAt(tab.location.hash, entryStorage, tab.storage),
+    actions,
     submit: () =>
       app.intents.act(
         { do: 'submitApp', framework: 'marathon', app: { id: `/app${actions().length}`, cmd: 'sleep 600' } },
@@ -219,4 +224,145 @@ it('adds no entry in an embed', async () => {
   await user.rest(user.open.dialog)
   await user.rest(user.close.dialog)
   expect(user.visited().entries).toHaveLength(1)
+})
+
+/** A user who knows what Back and Forward should show. */
+class Wanderer {
+  /** The overlay that is open. */
+  open: 'whatIf' | 'dialog' | null = null
+  /** Whether this page has added the overlay's entry, so that closing it goes back. */
+  ownsEntry = false
+
+  /** `runs`: the number of actions in each run of the history. */
+  constructor(user, runs: number[]) {
+    Object.assign(this, { user, runs, index: runs.length - 1 })
+  }
+
+  get actionCount(): number {
+    return this.runs[this.index]
+  }
+
+  /** The moves that are possible now, by name. */
+  moves() {
+    const { actionCount } = this
+    return Object.entries({
+      reload: () => this.reload(),
+      ...(this.open
+        ? { close: () => this.close(), back: () => this.closeByBack(), backAndForward: () => this.backAndForward() }
+        : {
+            chapter: () => this.selectChapter(),
+            ruler: () => this.useRuler(),
+            share: () => this.openOverlay('dialog'),
+            ...(this.index > 0 && { back: () => this.back() }),
+            ...(this.index < this.runs.length - 1 && { forward: () => this.forward() }),
+            ...(actionCount > 0 && { whatIf: () => this.openOverlay('whatIf'), undo: () => this.change('undo', -1) }),
+            ...(actionCount < 2 && { redo: () => this.change('redo', 1) }),
+          }),
+    })
+  }
+
+  async change(command: 'undo' | 'redo', by: number) {
+    await this.user.rest(() => runCommand(this.user.app, command))
+    this.runs = [...this.runs.slice(0, this.index + 1), this.actionCount + by]
+    this.index += 1
+  }
+
+  async selectChapter() {
+    const { app, rest } = this.user
+    const session = app.store.getState()
+    await rest(() => app.playback.selectChapter(momentOf(session, session.words).chapter.id))
+  }
+
+  async useRuler() {
+    const { app, rest } = this.user
+    for (const atMs of [30_000, 2000]) await rest(() => app.playback.seekTime(atMs))
+    expect(offersReturn(app)).toBe(true)
+  }
+
+  async reload() {
+    this.user = await this.user.reload()
+    if (this.open === 'dialog') this.open = null
+    this.ownsEntry = false
+  }
+
+  async openOverlay(name: 'whatIf' | 'dialog') {
+    const { rest, open, index } = this.user
+    const before = index()
+    await rest(open[name])
+    expect(index()).toBe(before + 1)
+    this.runs = this.runs.slice(0, this.index + 1)
+    this.open = name
+    this.ownsEntry = true
+  }
+
+  async close() {
+    const { rest, close, index, location } = this.user
+    const before = index()
+    await rest(close[this.open])
+    expect([index(), location.hash.includes('what-if')]).toEqual([before - Number(this.ownsEntry), false])
+    this.open = null
+  }
+
+  async closeByBack() {
+    await this.user.back()
+    expect(this.user.screen()).not.toMatch(/whatIf|dialog/)
+    this.open = null
+  }
+
+  /** Only What if has an address, from which it can open again. */
+  async backAndForward() {
+    const { open, user } = this
+    await this.closeByBack()
+    await user.rest(() => user.go(1))
+    if (open === 'whatIf') this.open = open
+    this.ownsEntry = false
+  }
+
+  async back() {
+    const { user, actionCount } = this
+    await user.back()
+    this.index -= 1
+    const notices = user.app.store.getState().notices.map(({ key }) => key)
+    if (this.actionCount < actionCount) expect(notices).toContain('notice.undone')
+  }
+
+  /** Passes the entries of closed overlays. */
+  async forward() {
+    const { rest, go, history } = this.user
+    do await rest(() => go(1))
+    while (history.state.depth > 0)
+    this.index += 1
+  }
+}
+
+it.each([
+  ['two actions', 1],
+  ['a direct link', 2],
+  ['two actions', 3],
+  ['a direct link', 4],
+])('after %s, each Back has an effect and no action is lost: seed %i', async (start, seed) => {
+  const first = await userAt()
+  const { intents, playback } = first.app
+  await first.rest(first.submit)
+  await first.rest(() => playback.seekTime(20_000))
+  await first.rest(() => intents.act({ do: 'powerOff', agent: 'agent-1' }, 'power off'))
+  await first.rest(() => playback.seekTime(25_000))
+  const actions = first.actions()
+  const wanderer = start === 'a direct link' ? new Wanderer(await first.newTab(), [2]) : new Wanderer(first, [0, 1, 2])
+  const log = []
+  const perform = async ([name, move]) => {
+    log.push(name)
+    await move()
+    const { user, actionCount, open } = wanderer
+    const overlays = user.screen().match(/whatIf|dialog/g) ?? []
+    expect([user.actions(), overlays.join()], log.join()).toEqual([actions.slice(0, actionCount), open ?? ''])
+  }
+  const rng = makeRng(seed, 'history')
+  for (let n = 0; n < 24; n += 1) {
+    const moves = wanderer.moves()
+    await perform(moves[nextInt(rng, 0, moves.length - 1)])
+  }
+  const nextRepair = () => wanderer.moves().find(([name]) => name === 'close' || name === 'redo')
+  for (let move = nextRepair(); move; move = nextRepair()) await perform(move)
+  expect(wanderer.user.actions()).toEqual(actions)
 })

@@ -1,9 +1,12 @@
 // @module-tag long
+import { APP } from '#analysis/loss/launches.fixture.ts'
 import { suggestionsAt } from '#derive/experiments.ts'
 import { planAt } from '#features/whatIf/derive/plan.ts'
 import { watchRow } from '#features/whatIf/store/watch.ts'
 import { branchNameOf } from '#features/whatIf/ui/wording.ts'
+import { startComparison } from '#store/compare/comparing.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
+import { addBranch } from '#store/session/branches.ts'
 import { expect, it } from 'vitest'
 import { sideNames } from '../panels/explain/compare/sideNames.ts'
 import { experimentEntries } from './experimentMenu.ts'
@@ -152,4 +155,21 @@ it('compares the service of two runs in which the app stays degraded', async () 
   expect(figures).toMatch(
     /\[Instance-seconds missed: \d+ \| \d+\] \[At worst: 5 of 9 for [\d.]+\ss \| 5 of 9 for \d\d\ss\]/,
   )
+})
+
+it('compares two lost messages until one of them is repaired, five minutes later', async () => {
+  const { app, work, read, at } = await userOf()
+  const losing = (from, to, name) => ({
+    ...APP,
+    actions: [...APP.actions, { atMs: 10_000, do: 'loseNext', from, to, name }],
+    untilMs: 400_000,
+  })
+  app.intents.openDocument(losing('master', 'driver:marathon', 'ResourceOffersMessage'), { name: '', base: null })
+  work()
+  app.playback.seekTime(12_000)
+  startComparison(app, addBranch(app.opener.writer, losing('driver:marathon', 'master', 'ACCEPT'), 'Lost accept'))
+  const [headline, figures] = read()
+  expect(headline).toMatch(/^\/web is running only in “.+”$/)
+  expect(figures).toMatch(/: not yet \| 31\d/)
+  expect(at()).toBeGreaterThan(315_000)
 })

@@ -33,6 +33,34 @@ it.each([
   expect(actionLabel(WORDS, { ...rollback, force: true })).toBe('Cancel the deployment of /web')
 })
 
+it('has the results of a crash loop that is rolled back, and of a full cluster that is freed', async () => {
+  const { app, act, watch, moment } = await userOf()
+  const choose = (name) => {
+    const { trace, ordinal } = moment().now
+    appMenuEntries(app, WORDS, existingApps(trace, ordinal)[0])
+      .find(({ label }) => label === name)
+      .run()
+    return watch()
+  }
+  const expectResult = (after, headline, isTrouble) =>
+    expect({ ...moment().result }).toMatchObject({
+      after: expect.stringContaining(after),
+      headline: expect.stringMatching(headline),
+      isTrouble,
+    })
+  await act(WEB)
+  await act({ ...WEB, do: 'updateApp', replace: true, app: { ...WEB.app, cmd: 'sleep 2; exit 1' } })
+  expectResult('was updated', /^\/web is down$/, true)
+  await choose('Roll back /web')
+  expectResult('was rolled back', /^\/web is running again$/, false)
+  await choose('Upgrade to version 4')
+  expectResult('was updated', /^Version 4 of \/web is running(?: after .+)?$/, false)
+  await act({ ...WEB, app: { ...WEB.app, id: '/api', instances: 11 } })
+  expectResult('was submitted', /^\/api is waiting$/, true)
+  await choose('Destroy /web')
+  expectResult('request to destroy', /^\/api is running; \d of 11 instances waited [\d.]+\ss$/, false)
+})
+
 const smallApp = (id, cpus) => ({ id, cmd: './serve', cpus, mem: 64 })
 
 it('says that a rollback undoes the deployment of the whole group', async () => {

@@ -118,6 +118,16 @@ describe('a lost message', () => {
     },
   )
 
+  it('returns with its launch at Undo', async () => {
+    const page = await withLoss(playground(submit(10_000, '/web')), 'RunTaskMessage')
+    const lostAfter20s = () => page.records('lost').map((i) => page.branch().trace.at[i] > 20_000)
+    await page.move(20_000)
+    expect(lostAfter20s()).toEqual([true])
+    page.app.intents.undo()
+    await page.rest()
+    expect(lostAfter20s()).toEqual([false])
+  })
+
   it('gets a notice if it is no longer sent, which Undo takes away', async () => {
     const page = await withLoss(playground(submit(10_000, '/web')), 'RunTaskMessage')
     await page.edit((document) =>

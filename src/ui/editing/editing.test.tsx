@@ -1,12 +1,15 @@
 // @vitest-environment happy-dom
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { PLAYGROUND } from '#content/scenarios/playground.ts'
 import { sampleProcess } from '#model/actions/samples.ts'
 import { liveStore } from '#store/live/live.ts'
+import { openDialog } from '#store/session/openPanels.ts'
 import { act, fireEvent, screen, waitFor } from '@testing-library/react'
 import { expect, it, onTestFinished } from 'vitest'
+import { DeliverDialog } from '../panels/act/delivery/DeliverDialog.tsx'
 import { AgentEditor } from '../panels/inspect/cluster/AgentEditor.tsx'
 import { descriptionOf, fill, renderInApp } from '../render.fixture.tsx'
-import { useBranch } from '../widgets/context.ts'
+import { useBranch, useOpenPanels } from '../widgets/context.ts'
 import { ActionCard } from './ActionCard.tsx'
 import { EditActionDialog } from './EditActionDialog.tsx'
 
@@ -179,4 +182,25 @@ it.each([
   fill(field('Name'), 'other')
   await user.click(button('Save'))
   expect(notices()).toEqual([expect.stringMatching(/^notice.edit.noSubject “Kill .* at 35 s$/)])
+})
+
+function OpenDeliverDialog() {
+  const dialog = useOpenPanels((panels) => panels.dialog)
+  return dialog && <DeliverDialog about={dialog.about} />
+}
+
+it('delays a message in Chinese, in a branch that is named after its arrival', { tags: 'long' }, async () => {
+  const link = '#/s/first-app?v=1&lang=zh'
+  const { app, work, branch } = await renderInApp(<OpenDeliverDialog />, { link, lang: 'zh' })
+  for (const step of [() => app.playback.toEnd(), work]) act(step)
+  const { trace } = branch()
+  const sent = trace.name.findIndex((name) => trace.text(name) === 'RunTaskMessage')
+  const sentAt = trace.at[sent]
+  act(() => openDialog(app.panels, 'deliver', String(sent)))
+  fill(screen.getByLabelText(TEXTS.zh.delivery.delay), '900')
+  await act(async () => fireEvent.click(screen.getByRole('button', { name: TEXTS.zh.delivery.do })))
+  expect(branch().name).toContain('秒送达')
+  expect(branch().document.actions).toContainEqual(
+    expect.objectContaining({ do: 'deliverAt', deliverMs: sentAt + 900 }),
+  )
 })

@@ -83,6 +83,23 @@ describe('the timeline', () => {
     expect(screen.getAllByText('not submitted yet')).toHaveLength(2)
   })
 
+  it('shows a crash of Marathon in the head of an app, until the app is destroyed', { tags: 'long' }, async () => {
+    const framework = 'marathon'
+    const actions = [
+      { atMs: 5000, do: 'submitApp', framework, app: { id: '/web', cmd: 'sleep infinity', cpus: 1, mem: 64 } },
+      { atMs: 10_000, do: 'crashScheduler', framework },
+      { atMs: 20_000, do: 'restartScheduler', framework },
+      { atMs: 40_000, do: 'destroyApp', framework, app: '/web' },
+    ]
+    const { seek } = await cutOffAt(15_000, { actions })
+    const head = () => document.querySelector('[data-app="/web"]')
+    await waitFor(() => expect(head()?.textContent).toContain('Marathon is down'))
+    seek(35_000)
+    await waitFor(() => expect(head()?.textContent).toMatch(/1 of 1 running on \S/))
+    seek(60_000)
+    await waitFor(() => expect(head()).toBeNull())
+  })
+
   it('has the track of a component only on request, or for a lesson', { tags: 'long' }, async () => {
     await cutOffAt(200_000)
     await waitFor(() => expect(tracks('workload')).toHaveLength(2))

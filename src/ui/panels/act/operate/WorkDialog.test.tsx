@@ -61,6 +61,15 @@ it('submits a draft to another framework if its own has been renamed', async () 
   expect(branch().document.actions).toMatchObject([{ framework: 'jobs' }])
 })
 
+it('adds a framework for a job if none takes work', async () => {
+  const { app, branch, work } = await open('job')
+  const frameworks = [{ id: 'mine', kind: 'external' }]
+  await act(async () => app.intents.edit({ ...branch().document, frameworks }, 'edit'))
+  await press(/^Submit/)
+  for (const step of [work, () => app.playback.seekTime(30_000), work]) act(step)
+  expect(await app.page.lines(0, branch().trace.count - 1)).toContain('TASK_RUNNING')
+})
+
 it('shows the default size of a job whose document omits it', () => {
   const fields = workFieldsOf({ do: 'submitTasks', framework: 'batch', tasks: [{ id: 'report' }] })
   expect(fields).toMatchObject({ name: 'report', cpus: '1', mem: '128', seconds: '' })

@@ -1,5 +1,6 @@
 // @vitest-environment happy-dom
 // @module-tag long
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { PLAYGROUND } from '#content/scenarios/playground.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { act, fireEvent, screen } from '@testing-library/react'
@@ -100,6 +101,22 @@ it('carries its values into the full dialog, whose own edits last until the app 
   const networks = [{ mode: 'container/bridge' }]
   expect(submitted()).toEqual({ id: '/nginx', container, networks, cmd: './serve', cpus: 2, mem: 256, instances: 2 })
   expect(app.store.getState().drafts).toEqual({})
+})
+
+it('names a wrong field, says how many instances fit, and takes its values to the full dialog', async () => {
+  await open()
+  fill(field('Name'), '<b>Web</b>')
+  await press('Submit app')
+  expect(document.activeElement).toBe(field('Name'))
+  expect(screen.getByRole('alert').textContent).toBe(TEXTS.en.newApp['error.name'])
+  fill(field('Name'), 'shop')
+  fill(field('Memory'), '3 GB')
+  fill(field('Instances'), '5')
+  expect(document.body.textContent).toContain('Only 3 of 5')
+  await press('More…')
+  await press('JSON')
+  const json = screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'JSON' })
+  expect(JSON.parse(json.value)).toMatchObject({ id: '/shop', mem: 3072, instances: 5 })
 })
 
 it('keeps typed amounts when an example is chosen, except the one that the example is about', async () => {

@@ -2,6 +2,7 @@
 import { EditorView } from 'codemirror'
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it } from 'vitest'
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { loadDictionary } from '#content/locales/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { historyOf } from '#derive/history/history.ts'
@@ -60,6 +61,28 @@ it('keeps the edited text when the language changes', { tags: 'long' }, async ()
   await act(async () => codeView().dispatch({ changes: { from: 0, insert: 'x' } }))
   await act(async () => app.intents.setLang('zh'))
   expect(codeView().state.sliceDoc(0, 2)).toBe('x{')
+})
+
+const replaceCode = (insert: string) =>
+  act(async () => codeView().dispatch({ changes: { from: 0, to: codeView().state.doc.length, insert } }))
+
+it('runs a pending edit of the JSON when it is closed', { tags: 'long' }, async () => {
+  const { branch } = await renderInApp(<Editor />)
+  showJson()
+  await replaceCode(JSON.stringify({ ...branch().document, title: 'Mine' }))
+  cleanup()
+  expect(branch().document.title).toBe('Mine')
+})
+
+it('recognizes an app, and converts it to a scenario', { tags: 'long' }, async () => {
+  const { branch } = await renderInApp(<Editor />)
+  showJson()
+  await replaceCode('{"id": "/web", "cmd": "sleep 600", }')
+  fireEvent.click(await screen.findByText(TEXTS.en.import['mend.clean']))
+  const convert = await screen.findByText(TEXTS.en.editor.makeScenario)
+  expect(screen.getByRole('dialog').textContent).toContain(TEXTS.en.editor.isApps)
+  fireEvent.click(convert)
+  await waitFor(() => expect(JSON.stringify(branch().document)).toContain('"public_ip"'))
 })
 
 it('does not apply a pending edit to a run that has been opened since', { tags: 'long' }, async () => {

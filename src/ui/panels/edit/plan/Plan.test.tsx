@@ -1,6 +1,8 @@
 // @vitest-environment happy-dom
 import { PLAYGROUND } from '#content/scenarios/playground.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
+import { STATE_1_11 } from '#model/import/dumps.fixture.ts'
+import { FORTY } from '#model/import/fortyApps.fixture.ts'
 import { openScenarioInput } from '#store/links/opening.ts'
 import { actionMoment } from '#store/playback/selectedRow.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
@@ -137,4 +139,34 @@ it('asks why at the moment that the list describes', { tags: 'long' }, async () 
   const { trace, ordinal, at } = actionMoment(app)
   expect(at).toBeGreaterThan(21_000)
   expect(existingApps(trace, ordinal).map(({ point }) => point.id)).toEqual(['/web'])
+})
+
+const noticeKeysOf = (app) => app.store.getState().notices.map(({ key }) => key)
+
+function appIdsAt({ app, work, branch }, atMs: number): readonly string[] {
+  for (const step of [work, () => app.playback.seekTime(atMs), work]) act(step)
+  const { trace } = branch()
+  return existingApps(trace, trace.ordinalAt(atMs)).map(({ point }) => point.id)
+}
+
+it('does not report a refused app as submitted, and opens it to be corrected', { tags: 'long' }, async () => {
+  const { app } = await importInTurn([JSON.parse(FORTY.refused['quoted.json'])], {}, <OpenSubmitDialog />)
+  expect(screen.getByRole('dialog').textContent).toContain('error.expected.jsnumber')
+  expect(noticeKeysOf(app)).not.toContain('notice.import.submitted')
+})
+
+it('opens a master’s state as a cluster with its running tasks', { tags: 'long' }, async () => {
+  const page = await importInTurn([STATE_1_11], {}, null)
+  expect(page.branch().document.title).toBe('shop')
+  expect(appIdsAt(page, 10_000)).toContain('/shop/web')
+})
+
+it('offers a cluster with Marathon for an app if the scenario has none', { tags: 'long' }, async () => {
+  const page = await importInTurn([web(1)], { frameworks: [{ id: 'jobs', kind: 'batch' }] }, null)
+  const { button } = page.app.store.getState().notices.find(({ key }) => key === 'notice.import.noMarathon')
+  expect(button.label).toBe('notice.import.dcos')
+  await act(async () => button.run())
+  expect(page.branch().document.title).toBe('DC/OS')
+  expect(noticeKeysOf(page.app)).not.toContain('notice.import.noMarathon')
+  expect(appIdsAt(page, 20_000)).toEqual(['/web'])
 })

@@ -7,11 +7,12 @@ import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { Questions } from '#worker/questions.ts'
-import { act, render, waitFor } from '@testing-library/react'
+import { act, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import { renderInApp } from '../../../render.fixture.tsx'
 import { AppContext, WordsContext } from '../../../widgets/context.ts'
 import { openText } from '../../edit/import/openFiles.ts'
+import { Notices } from '../../../shell/Notices.tsx'
 import { Why } from './Why.tsx'
 
 const INPUTS = path.join(import.meta.dirname, '../../../../cli/__files__/advice')
@@ -36,6 +37,23 @@ async function paste(text: string) {
   return page
 }
 
+/** Opens the dialog at 60 s, and returns its text once the search for fixes has ended. */
+async function explain({ app, work }): Promise<string> {
+  vi.spyOn(app.workers, 'ask').mockImplementation(answer)
+  app.playback.seekTime(60_000)
+  work()
+  const dialog = (
+    <AppContext value={app}>
+      <WordsContext value={words}>
+        <Why about={null} />
+      </WordsContext>
+    </AppContext>
+  )
+  await act(async () => render(dialog))
+  await waitFor(() => expect(document.body.textContent).not.toContain(words.with('why').t('searching')))
+  return document.body.textContent.replaceAll('\u00a0', ' ')
+}
+
 it.each([
   ['checkassumed', /health check is not executed, and is assumed to pass.*MESOSCOPE_HEALTHY_AFTER/],
   ['podname', /the container seeder exited with an error/],
@@ -51,20 +69,7 @@ it.each([
   ['system-port', /^(?!.*(?:Offer|agent with) port 53).*Use any free host port/],
   ['saved-queue', /On the real cluster, .* was waiting: .*InsufficientPorts.*5 of 5.*import the master’s \/state/],
 ])('explains %s', async (name, expected) => {
-  const { app, work } = await paste(readFileSync(path.join(INPUTS, `${name}.json`), 'utf8'))
-  vi.spyOn(app.workers, 'ask').mockImplementation(answer)
-  app.playback.seekTime(60_000)
-  work()
-  const dialog = (
-    <AppContext value={app}>
-      <WordsContext value={words}>
-        <Why about={null} />
-      </WordsContext>
-    </AppContext>
-  )
-  await act(async () => render(dialog))
-  await waitFor(() => expect(document.body.textContent).not.toContain(words.with('why').t('searching')))
-  expect(document.body.textContent.replaceAll('\u00a0', ' ')).toMatch(expected)
+  expect(await explain(await paste(readFileSync(path.join(INPUTS, `${name}.json`), 'utf8')))).toMatch(expected)
 })
 
 it.each([true, false])('warns of slave_public in a group only if enforceRole is on: %s', async (isEnforced) => {
@@ -89,4 +94,44 @@ it('uses the partial update in a post only for an app that exists', async () => 
     do: 'updateApp',
     app: { id: '/web', mem: 768 },
   })
+})
+
+it('shows the failures of an app that outgrows its memory, and more memory as the fix', async () => {
+  await explain(await paste(JSON.stringify({ id: '/hungry', cmd: 'serve', mem: 64, env: { MESOSCOPE_MEMORY: '200' } })))
+  expect(document.querySelector('[data-failures=memory]').textContent).toContain('Memory limit exceeded')
+  expect(screen.getByRole('region', { name: words.with('why').t('fixes') }).textContent).toMatch(/256\sMB/)
+})
+
+it('explains an offer by the order of the frameworks', async () => {
+  const { t } = words.with('why')
+  await explain(await renderInApp(null, { link: '#/s/two-frameworks?v=1' }))
+  fireEvent.click(screen.getByRole('radio', { name: t('subject.offer') }))
+  const order = await screen.findByRole('table', { name: t('order') })
+  expect(order.textContent).toContain(t('got'))
+  expect(order.querySelectorAll('tr').length).toBeGreaterThan(1)
+})
+
+it('takes the last app of a post, and gives its warnings and the cause of its wait', async () => {
+  const ledger = (hostPort: number) =>
+    JSON.stringify({
+      id: '/ledger',
+      networks: [{ mode: 'container/bridge' }],
+      container: { docker: { image: 'ledger:<TAG>' }, portMappings: [{ containerPort: 3000, hostPort }] },
+      healthChecks: [{ protocol: 'HTTP', port: 3000 }],
+    })
+  const page = await renderInApp(<Notices />, { link: '#/s/playground?v=1' })
+  const post = `This ran:\n${ledger(0)}\nThis does not:\n${ledger(80)}\nNor with {"instances": 2}`
+  await act(() => openText(page.app, words, post))
+  for (const text of ['last version is used', 'Skipped snippets', '<TAG> is a placeholder', 'port 3000 of the agent'])
+    await waitFor(() => expect(document.body.textContent).toContain(text))
+  fireEvent.click(screen.getByRole('button', { name: words.t('notice.import.dcos') }))
+  await waitFor(() => expect(document.body.textContent).toContain('Port 80 is outside'))
+  page.app.intents.setPlaying(false)
+  const answerText = await explain(page)
+  for (const text of [
+    'It needs port 80',
+    'assumes a default DC/OS cluster',
+    'Use any free host port, and set portIndex',
+  ])
+    expect(answerText).toContain(text)
 })
