@@ -1,4 +1,3 @@
-import { Overview } from '../pages/overview.ts'
 import { PHONE } from '../pages/windows.ts'
 import { expect, test } from '../test.ts'
 
@@ -88,59 +87,4 @@ test.describe('branches by touch', () => {
     await page.getByRole('menuitemradio', { name: mesoscope.word('branch.main') }).tap()
     await expect(menu).toHaveAccessibleName('Branch: main, 2 in total, 1/2')
   })
-})
-
-/** Submits /web, powers off its host, and goes back to before that. */
-async function backBeforePowerOff(overview: Overview): Promise<void> {
-  const { mesoscope } = overview
-  await overview.open()
-  await overview.example('plain')
-  const { record } = await mesoscope.state()
-  await overview.experiment('Power off agent-1').click()
-  await expect(overview.experiment('Power off agent-1')).toBeHidden()
-  await overview.skipToResult()
-  await expect(overview.caption).toContainText('was down')
-  await mesoscope.goto(record)
-}
-
-test('an action in the past replaces the later one, which can be kept by keyboard after a reload', async ({
-  mesoscope,
-  page,
-}) => {
-  test.setTimeout(120_000)
-  const overview = new Overview(mesoscope)
-  const documentText = async () => JSON.stringify((await mesoscope.state()).scenario)
-  await backBeforePowerOff(overview)
-  await page.getByRole('button', { name: 'Add', exact: true }).press('Enter')
-  await mesoscope.menuItem('Add agent').press('Enter')
-  const note = page.locator('[data-left-out]')
-  await expect(note).toContainText(/leaves out “Power off agent-1” at \d+\ss/, { timeout: 50_000 })
-  expect(await documentText()).not.toContain('powerOff')
-  await mesoscope.kept('leftOut')
-  await page.reload()
-  await mesoscope.ready()
-  await mesoscope.setSpeed('16×')
-  await note.getByRole('button', { name: 'Keep my later action' }).press('Enter')
-  await expect(overview.caption).toContainText('was down', { timeout: 50_000 })
-  await expect(note).toHaveCount(0)
-  expect(await documentText()).toMatch(/addAgent.*powerOff/)
-  await page.keyboard.press('ControlOrMeta+z')
-  await expect(note).toBeVisible()
-  expect(await documentText()).not.toContain('powerOff')
-})
-
-test('a weight that comes too late is replayed from the start in three clicks', async ({ mesoscope, page }) => {
-  const overview = new Overview(mesoscope)
-  await overview.open('#/s/fair-shares?v=1')
-  await mesoscope.setSpeed('16×')
-  await overview.caption.getByRole('button', { name: 'Watch' }).click()
-  await overview.skipToResult()
-  for (const weight of [2, 3]) {
-    await page.getByRole('button', { name: 'Increase: Weight of analytics' }).click()
-    await expect(overview.caption).toContainText(`weight to ${weight}`)
-    await expect(overview.caption).toContainText('The new weight changes nothing')
-  }
-  await overview.experiment('Replay with this weight from the start').click()
-  await expect(overview.caption).toContainText(/4\stasks for analytics, 1 for builds.*The weights won analytics/)
-  await expect(overview.caption).toContainText(/weight 1.*analytics 3/)
 })

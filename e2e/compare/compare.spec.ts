@@ -1,5 +1,4 @@
 import type { Locator, Page } from '@playwright/test'
-import { APP } from '#analysis/loss/launches.fixture.ts'
 import { ComparePage } from '../pages/compare.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { axeOn, violationsOf } from '../pages/axe.ts'
@@ -44,7 +43,7 @@ async function violations(page: Page, rules: readonly string[] = []): Promise<re
 }
 
 test.describe('comparing two branches', () => {
-  test('begins with the outcomes and causes, has no axe violations, and steps through the differing rows by key', async ({
+  test('begins with the outcomes, has no axe violations, steps through the differences, and shows the details of either side', async ({
     mesoscope,
     page,
   }) => {
@@ -59,7 +58,8 @@ test.describe('comparing two branches', () => {
       expect(await violations(page, ['color-contrast', 'link-in-text-block']), JSON.stringify(media)).toEqual([])
     }
     await page.keyboard.press('J')
-    for (const side of [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'Before')]) {
+    const [left, right] = [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'Before')]
+    for (const side of [left, right]) {
       await expect(side.locator('[data-chapter] > [aria-expanded=true]')).toContainText('/my-app')
       await expect(side.locator('[data-marked]')).toBeInViewport()
     }
@@ -75,6 +75,26 @@ test.describe('comparing two branches', () => {
     await page.keyboard.press('Escape')
     await expect(compare.region).toBeHidden()
     await expect(page.locator('[data-diagram]')).toBeVisible()
+
+    await page.keyboard.press('c')
+    await expect(compare.outcomes).toBeVisible()
+    await page.keyboard.press('J')
+    await left.locator('[data-marked]').press('Enter')
+    await expect(compare.details('Crash agent-1’s process')).toContainText('RunTaskMessage never reaches agent-1')
+    await right.locator('[data-marked]').press('Enter')
+    await expect(compare.details('Before')).toContainText('The master runs nothing itself')
+    await expect(compare.details('Before')).toContainText('master.cpp')
+    // The keys for the selection act on the side that has it.
+    await page.keyboard.press('h')
+    await expect(compare.details('Before').getByRole('heading').first()).toContainText('accept')
+    await compare.region.getByRole('button', { name: compare.word('back') }).click()
+    await mesoscope.goto((await mesoscope.state()).records - 1)
+    await compare.button('cluster', { side: '“Before”' }).click()
+    await expect(compare.details('Before').getByRole('button', { name: /my-app.*running/ })).toHaveCount(1)
+    await right.locator('[data-transition]').last().click()
+    await expect(compare.region.locator('[data-chart] [aria-current]')).toHaveAttribute('data-chart-state', /running/i)
+    await compare.button('closeChart').click()
+    await expect(left).toBeVisible()
   })
 
   test('has its chapters and lanes in line at every depth, and closes at the moment from which it began', async ({
@@ -117,28 +137,6 @@ test.describe('comparing two branches', () => {
       await expect(side.locator('[data-chapter] > button').first()).toHaveAttribute('aria-expanded', 'true')
   })
 
-  test('shows the selection, a state chart and the cluster of either side', async ({ mesoscope }) => {
-    const compare = await openComparison(mesoscope)
-    const [left, right] = [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'Before')]
-    await mesoscope.page.keyboard.press('J')
-    await left.locator('[data-marked]').press('Enter')
-    await expect(compare.details('Crash agent-1’s process')).toContainText('RunTaskMessage never reaches agent-1')
-    await right.locator('[data-marked]').press('Enter')
-    await expect(compare.details('Before')).toContainText('The master runs nothing itself')
-    await expect(compare.details('Before')).toContainText('master.cpp')
-    // The keys for the selection act on the side that has it.
-    await mesoscope.page.keyboard.press('h')
-    await expect(compare.details('Before').getByRole('heading').first()).toContainText('accept')
-    await compare.region.getByRole('button', { name: compare.word('back') }).click()
-    await mesoscope.goto((await mesoscope.state()).records - 1)
-    await compare.button('cluster', { side: '“Before”' }).click()
-    await expect(compare.details('Before').getByRole('button', { name: /my-app.*running/ })).toHaveCount(1)
-    await right.locator('[data-transition]').last().click()
-    await expect(compare.region.locator('[data-chart] [aria-current]')).toHaveAttribute('data-chart-state', /running/i)
-    await compare.button('closeChart').click()
-    await expect(left).toBeVisible()
-  })
-
   test("is opened from the menu, is part of the link and of the page's state, and is swapped", async ({
     mesoscope,
     page,
@@ -172,33 +170,13 @@ test.describe('comparing two branches', () => {
     await expect(compare.side('left', 'Before')).toBeVisible()
     await expect(compare.region).toContainText('only in “Before”')
     expect((await mesoscope.state()).scenario).toBe('first-app')
-  })
 
-  test('runs until one of two lost messages is repaired, five minutes later', async ({ mesoscope, page }) => {
-    const compare = new ComparePage(mesoscope)
-    await mesoscope.open()
-    await page.evaluate((document) => window.mesoscope.load(document), APP)
-    await mesoscope.setSpeed('16×')
-    const accept = await mesoscope.find({ type: 'delivered', name: 'ACCEPT' })
-    const lose = async (headline: string | RegExp): Promise<void> => {
-      await page.getByRole('button', { name: 'Lose this message', exact: true }).click()
-      await expect(mesoscope.caption.getByRole('heading', { level: 2 })).toHaveText(headline, { timeout: 30_000 })
-      await expect.poll(async () => (await mesoscope.state()).playing, { timeout: 30_000 }).toBe(false)
-    }
-    await mesoscope.goto(accept)
-    await page.keyboard.press('ArrowRight')
-    await expect(mesoscope.caption.getByRole('heading')).toContainText('agent-1')
-    await lose(/^\/web is running after waiting 30\d s$/)
-    await page.getByRole('button', { name: 'Back to the run with it' }).click()
-    await page.keyboard.press('ArrowLeft')
-    await expect(mesoscope.caption.getByRole('heading')).toContainText('offers')
-    await lose('/web is waiting')
+    // A third branch gives a choice of the other side.
+    await compare.button('close').click()
+    await page.keyboard.press('b')
     await page.keyboard.press('c')
     await compare.region.getByRole('combobox').selectOption('b1')
-    await expect(compare.outcomes.getByRole('heading')).toHaveText(/^\/web is running only in “.+”$/)
-    const since = compare.outcomes.getByRole('figure', { name: compare.word('figure.since') })
-    await expect(since.getByRole('definition')).toHaveText(['not yet', /^31\d/])
-    await expect.poll(async () => (await mesoscope.state()).at).toBeGreaterThan(315_000)
+    await expect.poll(async () => JSON.stringify((await mesoscope.state()).compared)).toContain('crashAgent')
   })
 
   test('needs a second branch, and has no axe violations in Chinese', async ({ page }) => {

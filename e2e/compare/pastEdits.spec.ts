@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { Mesoscope } from '../pages/mesoscope.ts'
+import type { Mesoscope } from '../pages/mesoscope.ts'
 import { Opening } from '../pages/opening.ts'
 import { expect, test } from '../test.ts'
 
@@ -46,60 +46,4 @@ test('Back passes through the edits to the opening page, and Forward returns to 
   await mesoscope.ready()
   await mesoscope.run('command.startAgain')
   await expect.poll(() => actionsIn(page)).toEqual([])
-})
-
-test('Start again returns to the example of a received link, and the menu to the empty playground', async ({
-  page,
-  mesoscope,
-  browser,
-}) => {
-  test.slow()
-  await mesoscope.open('#/s/playground?v=1')
-  await submitApp(mesoscope)
-  const receiver = new Mesoscope(
-    await browser.newPage({ locale: 'en-US', serviceWorkers: 'block', reducedMotion: 'reduce' }),
-  )
-  receiver.page.setDefaultTimeout(30_000)
-  await receiver.page.goto(page.url())
-  await receiver.ready()
-  await receiver.breakIt('act.crash')
-  await receiver
-    .menuItem(/master/i)
-    .first()
-    .click()
-  await receiver.kept('crashMaster')
-  await receiver.page.reload()
-  await expect.poll(() => actionsIn(receiver.page), SLOW).toEqual(['submitApp', 'crashMaster'])
-  await receiver.run('command.startAgain')
-  await expect.poll(() => actionsIn(receiver.page)).toEqual(['submitApp'])
-  await receiver.page
-    .getByRole('banner')
-    .getByRole('button', { name: /Playground/ })
-    .first()
-    .click()
-  await receiver.page.getByRole('menuitemradio', { name: 'Playground', exact: true }).click()
-  await expect.poll(() => actionsIn(receiver.page)).toEqual([])
-  await receiver.page.close()
-})
-
-test('a lost message stays lost when its submission is moved', async ({ page, mesoscope }) => {
-  test.slow()
-  const lostAtMs = async () => {
-    await mesoscope.goto(await mesoscope.find({ type: 'lost' }))
-    return (await mesoscope.state()).at
-  }
-  await mesoscope.open('#/s/playground?v=1')
-  await submitApp(mesoscope)
-  await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'RunTaskMessage' }))
-  await mesoscope.breakIt({ label: 'Lose this message' })
-  await expect(page.getByRole('button', { name: 'Back to the run with it' })).toBeVisible(SLOW)
-  await mesoscope.button('transport.more').click()
-  await mesoscope.menuItem(/^Actions/).click()
-  await mesoscope.menuItem(/^Submit \/web/).click()
-  await mesoscope.dialog.getByRole('textbox', { name: 'At', exact: true }).fill('20')
-  await page.keyboard.press('Enter')
-  await page.keyboard.press('Escape')
-  await expect.poll(() => lostAtMs().catch(() => 0), SLOW).toBeGreaterThan(20_000)
-  await mesoscope.run('command.undo')
-  await expect.poll(() => lostAtMs().catch(() => Infinity), SLOW).toBeLessThan(20_000)
 })

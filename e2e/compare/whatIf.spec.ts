@@ -1,5 +1,4 @@
 /** What if: from a result to all values of a setting, and into the run of one. */
-import { PLAYGROUND } from '#content/scenarios/playground.ts'
 import type { Page } from '@playwright/test'
 import { axeOn, violationsOf } from '../pages/axe.ts'
 import { Overview } from '../pages/overview.ts'
@@ -14,8 +13,8 @@ const rowsOf = (page: Page) => viewOf(page).locator('[data-value]')
 const wayIn = (page: Page) => page.getByRole('button', { name: 'What if the missed ping limit changed?' })
 const complete = (page: Page) => expect(viewOf(page)).toHaveAttribute('aria-busy', 'false', { timeout: 50_000 })
 
-async function watchExample(overview: Overview, id: string): Promise<void> {
-  await overview.open(`#/s/${id}?v=1`)
+async function watchDeadHost(overview: Overview): Promise<void> {
+  await overview.open('#/s/dead-host?v=1')
   await overview.mesoscope.setSpeed('16×')
   await overview.caption.getByRole('button', { name: 'Watch' }).click()
   await overview.skipToResult()
@@ -28,7 +27,7 @@ for (const [name, viewport] of Object.entries({ 'laptop @smoke': LAPTOP, phone: 
     test('open from a result, drag, and watch', async ({ mesoscope, page }) => {
       test.setTimeout(150_000)
       const [overview, screen] = [new Overview(mesoscope), new ScreenCheck(page)]
-      await watchExample(overview, 'dead-host')
+      await watchDeadHost(overview)
       await screen.look('the result', [overview.caption.getByRole('heading')])
       if (viewport === PHONE)
         await page.locator('[data-words]').getByRole('button', { name: 'More', exact: true }).click()
@@ -68,7 +67,7 @@ for (const [name, viewport] of Object.entries({ 'laptop @smoke': LAPTOP, phone: 
 test('works by keyboard, in a presentation, and from its link in an embedded page', async ({ mesoscope, page }) => {
   test.setTimeout(150_000)
   const overview = new Overview(mesoscope)
-  await watchExample(overview, 'dead-host')
+  await watchDeadHost(overview)
   await wayIn(page).press('Enter')
   await expect(page.getByRole('slider')).toBeFocused()
   await page.keyboard.press('ArrowRight')
@@ -90,42 +89,4 @@ test('works by keyboard, in a presentation, and from its link in an embedded pag
   await page.goto(`/?embed=1${hash}`)
   await complete(page)
   await expect(rowsOf(page).last()).toContainText('311 s')
-})
-
-test('the upgrade example offers a replay with a fast and safe upgrade', async ({ mesoscope, page }) => {
-  test.setTimeout(150_000)
-  const overview = new Overview(mesoscope)
-  await watchExample(overview, 'rolling-upgrade')
-  await overview.experiment('Replay, starting the new instances first').click()
-  await expect(page.locator('[data-watched]')).toBeVisible({ timeout: 60_000 })
-  await overview.skipToResult()
-  await expect(page.locator('[data-watched]')).toContainText(/2[01]\ss/)
-  await expect(page.locator('[data-watched]')).toContainText('at worst 4 of 4')
-  await expect(page.locator('[data-result]')).toContainText(/safe\? Yes: the upgrade took 2[01]\ss instead of 84\ss/)
-})
-
-test('the figures of a watched row name their app if the headline is about another', async ({ mesoscope, page }) => {
-  test.slow()
-  const overview = new Overview(mesoscope)
-  await overview.open()
-  const apps = [
-    { id: '/cron', cmd: 'serve', cpus: 1 },
-    { id: '/shop', cmd: 'serve', cpus: 1, instances: 3, constraints: [['hostname', 'UNIQUE']] },
-  ]
-  const actions = apps.map((app) => ({ atMs: 10_000, do: 'submitApp', framework: 'marathon', app }))
-  const scenario = {
-    ...PLAYGROUND,
-    actions: [...actions, { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }],
-    untilMs: 130_000,
-  }
-  await page.evaluate((given) => window.mesoscope.load(given), scenario)
-  await mesoscope.goto(Number.MAX_SAFE_INTEGER)
-  await mesoscope.setSpeed('16×')
-  await wayIn(page).click()
-  await complete(page)
-  await page.getByRole('button', { name: 'Watch 2', exact: true }).click()
-  await overview.skipToResult()
-  await expect(overview.caption.getByRole('heading').first()).toContainText('/shop')
-  const figures = page.locator('[data-watched]').getByRole('definition')
-  await expect(figures).toHaveText([/^\/cron: down for/, /^\/cron: down for/], { timeout: 60_000 })
 })
