@@ -9,13 +9,13 @@ import { expect, test } from '../test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-async function watch(mesoscope: Mesoscope, id: string): Promise<Overview> {
+/** `plays`: waits for the result instead of skipping to it. */
+async function watch(mesoscope: Mesoscope, id: string, plays = false): Promise<void> {
   const overview = new Overview(mesoscope)
   await overview.open(`#/s/${id}?v=1`)
-  await mesoscope.setSpeed('16×')
+  if (plays) await mesoscope.setSpeed('16×')
   await overview.caption.getByRole('button', { name: 'Watch', exact: true }).click()
-  await overview.paused()
-  return overview
+  await (plays ? overview.paused() : overview.skipToResult())
 }
 
 const row = (page: Page, text: RegExp): Locator => page.locator('[data-row]').filter({ hasText: text })
@@ -32,18 +32,19 @@ for (const [id, cause, outcome, bars] of [
     mesoscope,
     page,
   }) => {
-    await watch(mesoscope, id)
+    await watch(mesoscope, id, id === 'dead-host')
     await expect(row(page, cause).first()).toBeInViewport({ ratio: 0.95 })
     await expect(row(page, outcome).last()).toBeInViewport({ ratio: 0.95 })
     await expect(page.locator('[data-bars]')).toHaveAccessibleName(bars)
     await expect(page.locator('[data-contents]')).toHaveCount(0)
   })
 
-test('a launch expands under the pointer, and keeps its records and marks while collapsed', async ({
+test('a launch expands under the pointer or by keyboard, and keeps its records and marks while collapsed', async ({
   mesoscope,
   page,
 }) => {
   await watch(mesoscope, 'dead-host')
+  expect(await violationsOf(axeOn(page))).toEqual([])
   const values = (name: string) =>
     page
       .locator(`[data-diagram] [${name}]`)
@@ -68,15 +69,13 @@ test('a launch expands under the pointer, and keeps its records and marks while 
   await expect(revive).toHaveAttribute('aria-pressed', 'true')
   await launch.click()
   await expect(accept).toHaveCount(0)
-})
 
-test('the keyboard moves across the open chapters, and expands a launch', async ({ mesoscope, page }) => {
-  await watch(mesoscope, 'dead-host')
-  expect(await violationsOf(axeOn(page))).toEqual([])
+  // The keyboard moves across the open chapters.
+  await page.keyboard.press('Escape')
   const tabStop = page.locator('[data-row][tabindex="0"]')
   await expect(tabStop).toHaveAccessibleName(/launch \/web × 3 on agent-2, \d+ collapsed steps/)
   await tabStop.press('Enter')
-  await expect(row(page, /accepts agent-2/)).toBeVisible()
+  await expect(accept).toBeVisible()
   for (const text of [/× 3 unreachable/, /marks agent-1 unreachable/, /5 pings to agent-1/]) {
     await page.keyboard.press('ArrowUp')
     await expect(row(page, text)).toBeFocused()
