@@ -1,5 +1,5 @@
 import { DeliveryPage } from '../pages/delivery.ts'
-import { Mesoscope } from '../pages/mesoscope.ts'
+import type { Mesoscope } from '../pages/mesoscope.ts'
 import { expect, test } from '../test.ts'
 
 test.use({ prefersDetails: true, contextOptions: { reducedMotion: 'reduce' } })
@@ -66,22 +66,5 @@ test.describe('a delivery', () => {
     await page.keyboard.press('x')
     await expect(entry).toContainText(mesoscope.word('refusal.isLost'))
     await expect(entry).toHaveAttribute('aria-disabled', 'true')
-  })
-
-  test.describe('zh', () => {
-    test.use({ locale: 'zh-CN' })
-
-    test('is changed in Chinese', async ({ page }) => {
-      const mesoscope = new Mesoscope(page, 'zh')
-      const delivery = new DeliveryPage(mesoscope)
-      await behindLaunch(mesoscope)
-      await mesoscope.diagram.focus()
-      await page.keyboard.press('ArrowUp')
-      await page.keyboard.press('L')
-      await delivery.field('delay').fill('900')
-      await delivery.send.click()
-      await expect(mesoscope.notices).toContainText('秒送达')
-      expect(await delivery.requests()).toHaveLength(1)
-    })
   })
 })

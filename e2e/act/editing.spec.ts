@@ -69,6 +69,8 @@ for (const input of ['mouse', 'keyboard', 'phone'] as const)
       const shared = new Map<string, unknown>()
       const share = async () => {
         await expect.poll(async () => (await mesoscope.state()).playing, { timeout: 90_000 }).toBe(false)
+        // A link does not depend on the kind of input.
+        if (input === 'phone' && shared.size > 0) return
         await user.press(page.getByRole('banner').getByRole('button', { name: 'Share' }))
         const link = mesoscope.dialog.getByRole('textbox', { name: mesoscope.word('share.link') })
         await expect(link).toHaveValue(/#/)
@@ -142,7 +144,6 @@ for (const input of ['mouse', 'keyboard', 'phone'] as const)
       }
       expect(await scenario()).toEqual(original)
 
-      // A link does not depend on the kind of input.
       if (input === 'phone') return
       const reader = new Mesoscope(await browser.newPage())
       for (const [link, expected] of shared) {

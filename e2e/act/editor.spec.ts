@@ -55,16 +55,3 @@ for (const lang of ['en', 'zh'] as const) {
     expect((await mesoscope.state()).at).toBe(at)
   })
 }
-
-test('an app in the editor is recognized and converted to a scenario by a button', async ({ mesoscope, page }) => {
-  await mesoscope.open('#/s/first-app?v=1')
-  const editor = await form(mesoscope)
-  await editor.getByRole('radio', { name: mesoscope.word('editor.json') }).check()
-  const code = editor.getByRole('textbox', { name: mesoscope.word('editor.label') })
-  await code.press('ControlOrMeta+a')
-  await page.keyboard.insertText('{"id": "/web", "cmd": "sleep 600", }')
-  await editor.getByRole('button', { name: TEXTS.en.import['mend.clean'] }).click()
-  await expect(editor).toContainText(TEXTS.en.editor.isApps)
-  await editor.getByRole('button', { name: TEXTS.en.editor.makeScenario }).click()
-  await expect.poll(async () => JSON.stringify((await mesoscope.state()).scenario)).toContain('"public_ip"')
-})

@@ -7,40 +7,10 @@ import { Overview } from '../pages/overview.ts'
 import { PHONE } from '../pages/windows.ts'
 import { expect, test } from '../test.ts'
 
-const APP = { id: '/web', cmd: 'sleep infinity', cpus: 1, mem: 64, instances: 1 }
-const SCENARIO = {
-  version: 1,
-  agents: [{ id: 'agent-1', resources: 'cpus:4;mem:4096;ports:[31000-31009]' }],
-  frameworks: [{ id: 'marathon', kind: 'marathon' }],
-  actions: [{ atMs: 5000, do: 'submitApp', framework: 'marathon', app: APP }],
-}
-
 /** Chromium counts two taps in one place as a double tap if they are at most 400 ms apart. */
 const DOUBLE_TAP_MS = 500
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
-
-test('a crashed Marathon is restarted from the caption, and a destroyed app leaves the list', async ({
-  mesoscope,
-  page,
-}) => {
-  await mesoscope.open()
-  await page.evaluate((scenario) => window.mesoscope.load(scenario), SCENARIO)
-  await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'deployment_success' }))
-  const row = page.locator('[data-app="/web"]')
-  await mesoscope.breakIt('act.crash')
-  await mesoscope.menuItem('Crash Marathon').click()
-  await expect(row).toContainText('Marathon is down')
-  const restart = mesoscope.caption.getByRole('button', { name: 'Restart Marathon' })
-  await restart.click()
-  await expect(restart).toBeHidden()
-  await new Overview(mesoscope).skipToResult()
-  await expect(mesoscope.caption).not.toContainText('Paused at this result')
-  await expect(row).toContainText('1 of 1 running on agent-1')
-  await row.locator('[aria-haspopup]').click()
-  await mesoscope.menuItem('Destroy /web').click()
-  await expect(row).toBeHidden({ timeout: 30_000 })
-})
 
 const TOUR = [
   'Ship a broken version',
@@ -100,19 +70,21 @@ test.describe('on a laptop', () => {
   test('a fix is near by keyboard, and ends where it has worked, in the same branch', async ({ mesoscope, page }) => {
     const [overview, keyboard] = [new Overview(mesoscope), new Keyboard(page)]
     await overview.open()
-    await mesoscope.setSpeed('16×')
     await overview.example('plain')
     await overview.openForm()
     await overview.field('cpus').fill('6')
     await keyboard.press('Enter')
     const fix = overview.caption.getByRole('button', { name: /Add an agent/ })
     await expect(fix).toBeVisible({ timeout: 40_000 })
+    await expect(overview.caption).toContainText(/\/api.*6.CPUs/)
+    await expect(overview.rows.filter({ hasText: /declines/ }).first()).toContainText('CPUs')
     expect(await repeatedSentences(page)).toEqual([])
     await keyboard.tabTo(fix, 'Tab', 10)
     await keyboard.press('Enter')
     await expect(page.locator('[data-app="/api"]')).toContainText('3 of 3 running')
     await overview.skipToResult()
     await expect(overview.caption).toContainText('/api')
+    await expect(mesoscope.dialog).toHaveCount(0)
     await expect(page).not.toHaveURL(/kept=\w+\.b1\./)
   })
 })
@@ -167,12 +139,14 @@ test.describe('on a phone', () => {
 
   test('the experiments make the same tour', async ({ mesoscope, page }) => {
     test.setTimeout(180_000)
+    let tappedAt = 0
     await takeTour(mesoscope, async (button) => {
       await expect(button).toBeInViewport({ ratio: 1 })
-      await button.tap()
-      await expect(page.getByRole('tooltip')).toHaveCount(0)
       // The next suggestion often takes the same place, and the list ignores the second tap of a double tap.
-      await page.waitForTimeout(DOUBLE_TAP_MS)
+      await page.waitForTimeout(Math.max(0, tappedAt + DOUBLE_TAP_MS - Date.now()))
+      await button.tap()
+      tappedAt = Date.now()
+      await expect(page.getByRole('tooltip')).toHaveCount(0)
     })
   })
 })

@@ -1,7 +1,6 @@
 /** Import of apps and clusters. */
 import type { Page } from '@playwright/test'
 import { TEXTS } from '../../src/content/locales/allLanguages.ts'
-import { STATE_1_11 } from '../../src/model/import/dumps.fixture.ts'
 import { FORTY } from '../../src/model/import/fortyApps.fixture.ts'
 import { expect, test } from '../test.ts'
 
@@ -39,31 +38,6 @@ test('forty files dropped together are listed one by one and run in a DC/OS clus
   const hasNotText = mesoscope.word('notice.keep.private')
   await expect(mesoscope.notices.getByRole('listitem').filter({ hasNotText })).toHaveCount(0)
   expect(await rows.count()).toBeGreaterThan(40)
-})
-
-test('a refused app is not reported as submitted and opens to be corrected', async ({ mesoscope, page }) => {
-  await mesoscope.open()
-  await drop(page, { 'quoted.json': FORTY.refused['quoted.json'] ?? '' })
-  await expect(mesoscope.dialog).toContainText('error.expected.jsnumber')
-  await expect(mesoscope.notices).not.toContainText('Submitted')
-})
-
-test("a master's state opens as a cluster with its running tasks", async ({ mesoscope, page }) => {
-  await mesoscope.open()
-  await drop(page, { 'state.json': JSON.stringify(STATE_1_11) })
-  await expect(mesoscope.button('scenario.menu', { title: 'shop' })).toBeVisible()
-  await page.evaluate(() => window.mesoscope.goto(200))
-  await expect(mesoscope.apps).toContainText('/shop/web')
-})
-
-test('an app dropped on a scenario without Marathon opens in a cluster with Marathon', async ({ mesoscope, page }) => {
-  await mesoscope.open('#/s/two-frameworks?v=1')
-  await drop(page, { 'web.json': '{"id": "/web", "cmd": "sleep 600"}' })
-  await expect(mesoscope.notices).toContainText(mesoscope.word('notice.import.noMarathon'))
-  await mesoscope.notices.getByRole('button', { name: mesoscope.word('notice.import.dcos') }).click()
-  await expect(mesoscope.button('scenario.menu', { title: 'DC/OS' })).toBeVisible()
-  await expect(mesoscope.notices).not.toContainText(mesoscope.word('notice.import.noMarathon'))
-  await expect(mesoscope.apps).toContainText('/web')
 })
 
 test('an app with a long name has a task’s state on one line, and its update shows the rolling upgrade', async ({

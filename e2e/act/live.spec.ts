@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import type { Page } from '@playwright/test'
+import type { Page, Request } from '@playwright/test'
 import { LiveServer, root } from '../pages/liveServer.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { expect, test } from '../test.ts'
@@ -87,7 +87,10 @@ test.describe('a live cluster', () => {
     await session
   }
 
-  test('does not replace what was open before a reload', async ({ page, mesoscope }) => {
+  test('does not replace what was open before a reload, and frees its connection in a hidden tab', async ({
+    page,
+    mesoscope,
+  }) => {
     const live = page.getByRole('region', { name: 'Live cluster' })
     await server.post('v2/apps', WEB)
     await page.goto(`${server.url}#/s/playground?v=1`)
@@ -98,8 +101,25 @@ test.describe('a live cluster', () => {
     await expect(live).toHaveCount(0)
     await watch.click()
     await expect(page).toHaveURL(/#\/kept\//)
+    const streams = new Set<Request>()
+    page.on('request', (request) => request.url().endsWith('/live/events') && streams.add(request))
+    page.on('requestfailed', (request) => streams.delete(request))
     await page.reload()
     await expect(live).toBeVisible()
+
+    // A headless browser treats every tab as visible.
+    const setHidden = (isHidden: boolean) =>
+      page.evaluate((value) => {
+        Object.defineProperty(document, 'hidden', { value, configurable: true })
+        document.dispatchEvent(new Event('visibilitychange'))
+      }, isHidden)
+    // A browser has only six connections to a server, so a seventh tab would not load.
+    await expect.poll(() => streams.size).toBe(1)
+    await setHidden(true)
+    await expect.poll(() => streams.size).toBe(0)
+    await server.post('v2/apps', { ...WEB, id: '/while-hidden' })
+    await setHidden(false)
+    await expect(page.locator('#root')).toContainText('/while-hidden', { timeout: 30_000 })
   })
 
   test('is shown in Flow, whose buttons act on the server', async ({ page }) => {
@@ -126,22 +146,18 @@ test.describe('a live cluster', () => {
     await expect(page.getByText('/web', { exact: true }).first()).toBeVisible()
   })
 
-  test('explains a result and a selected row while its clock is running', async ({ page, mesoscope }) => {
-    await server.open(page)
-    await server.post('v2/apps', { id: '/big', cmd: 'sleep 600', cpus: 9 })
-    await expect(mesoscope.caption).toContainText(/is waiting.*9.CPUs/, { timeout: 30_000 })
-    await mesoscope.rows.locator('[data-row-label]').filter({ hasText: 'run /big' }).click()
-    await expect(mesoscope.caption.locator('[data-why]')).toBeVisible()
-    await expect(mesoscope.button('transport.pause')).toBeVisible()
-  })
-
-  test('keeps the fixes in Why? while its clock is running, and applies one on the server', async ({
+  test('explains a result and a row while its clock is running, keeps the fixes in Why?, and applies one', async ({
     page,
     mesoscope,
   }) => {
     await server.post('v2/apps', { id: '/big', cmd: 'sleep 600', cpus: 9 })
     await server.post('live/clock', { advanceMs: 30_000 })
     await openLab(page)
+    await expect(mesoscope.caption).toContainText(/is waiting.*9.CPUs/)
+    await mesoscope.rows.locator('[data-row-label]').filter({ hasText: 'run /big' }).click()
+    await expect(mesoscope.caption.locator('[data-why]')).toBeVisible()
+    await expect(mesoscope.button('transport.pause')).toBeVisible()
+    await page.keyboard.press('Escape')
     await page.getByRole('button', { name: 'Why is /big waiting?' }).click()
     const fix = await mesoscope.dialog
       .getByRole('button', { name: /apply this fix/ })
@@ -169,7 +185,7 @@ test.describe('a live cluster', () => {
     await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
   })
 
-  test("performs the user's actions at its present", async ({ page }) => {
+  test("performs the user's actions and imports at its present, and the bar says when it is gone", async ({ page }) => {
     await server.open(page, '#/s/first-app?v=1')
     // The link has begun to play by itself, which does not count as a use of the page.
     await expect.poll(async () => (await new Mesoscope(page).state()).record).toBeGreaterThan(0)
@@ -184,13 +200,7 @@ test.describe('a live cluster', () => {
     await expect
       .poll(async () => JSON.stringify(await (await fetch(new URL('live', server.url))).json()))
       .toContain('"do":"crashAgent"')
-  })
 
-  test('gets imported apps, and the bar says when it is gone', async ({ page }) => {
-    await server.post('v2/apps', WEB)
-    await openLab(page)
-    const live = page.getByRole('region', { name: 'Live cluster' })
-    await expect(live).toBeVisible()
     const paste = (text: string) => {
       const clipboardData = new DataTransfer()
       clipboardData.setData('text/plain', text)
@@ -222,16 +232,6 @@ test.describe('a live cluster', () => {
     await expect(live.getByRole('alert')).toContainText('This session is full')
   })
 
-  test('follows a scheduler that subscribes after the page has opened the session', async ({ page }) => {
-    await server.post('v2/apps', { ...WEB, instances: 0 })
-    await openLab(page)
-    await expect(page.getByRole('region', { name: 'Live cluster' })).toBeVisible()
-    await schedule(new URL('api/v1/scheduler', server.url))
-    await expect
-      .poll(() => page.evaluate(async () => (await window.mesoscope.lines(0, 1_000_000)).includes('TASK_FINISHED')))
-      .toBe(true)
-  })
-
   test('is saved when it is stopped, and loses nothing in a kill once it has a state file', async () => {
     await server.post('v2/apps', WEB)
     const file = /serve --state '?([^'\n]+)/.exec(await server.stop('SIGINT'))?.[1] ?? ''
@@ -245,11 +245,16 @@ test.describe('a live cluster', () => {
     expect(before[1]).toMatchObject({ apps: [{ id: '/web' }, { id: '/api' }] })
   })
 
-  test('a session with an external scheduler opens from its link without the server, with the same bytes', async ({
+  test('follows a scheduler that subscribes later, and opens from its link without the server, with the same bytes', async ({
     page,
   }) => {
-    await schedule(new URL('api/v1/scheduler', server.url))
     await server.post('v2/apps', WEB)
+    await openLab(page)
+    await expect(page.getByRole('region', { name: 'Live cluster' })).toBeVisible()
+    await schedule(new URL('api/v1/scheduler', server.url))
+    await expect
+      .poll(() => page.evaluate(async () => (await window.mesoscope.lines(0, 1_000_000)).includes('TASK_FINISHED')))
+      .toBe(true)
     await server.post('live/clock', { advanceMs: 10_000 })
     const session = await (await fetch(new URL('live', server.url))).text()
     await server.stop()
@@ -329,32 +334,6 @@ test.describe('jsonp', () => {
     for (const host of ['localhost', '127.0.0.1'])
       for (const policy of ['', 'no-referrer', 'unsafe-url']) expect(await read(host, policy)).toBeNull()
   })
-})
-
-test('eight tabs load, and a hidden tab catches up when it is shown', async ({ context, page }) => {
-  test.slow()
-  // A headless browser treats every tab as visible.
-  const setHidden = (tab: Page, isHidden: boolean) =>
-    tab.evaluate((value) => {
-      Object.defineProperty(document, 'hidden', { value, configurable: true })
-      document.dispatchEvent(new Event('visibilitychange'))
-    }, isHidden)
-  const server = await LiveServer.start()
-  try {
-    for (let n = 0; n < 8; n += 1) {
-      const tab = n === 0 ? page : await context.newPage()
-      await Promise.all([
-        tab.waitForResponse('**/live/events', { timeout: 60_000 }),
-        tab.goto(`${server.url}#/s/playground`),
-      ])
-      await setHidden(tab, true)
-    }
-    await server.post('v2/apps', { ...WEB, id: '/while-hidden' })
-    await setHidden(page, false)
-    await expect(page.locator('#root')).toContainText('/while-hidden', { timeout: 30_000 })
-  } finally {
-    await server.stop()
-  }
 })
 
 test('Edit and Roll back replace the definition in the live cluster', async ({ page }) => {

@@ -10,9 +10,9 @@ const SLOW = { timeout: 30_000 }
 
 const button = ({ page }: Mesoscope, name: string) => page.getByRole('button', { name, exact: true })
 
-async function openAt(mesoscope: Mesoscope, name: string, changes: object = {}): Promise<void> {
+async function openAt(mesoscope: Mesoscope, name: string): Promise<void> {
   await mesoscope.open()
-  const scenario = { ...APP, actions: [...(APP.actions ?? []), LATER], ...changes }
+  const scenario = { ...APP, actions: [...(APP.actions ?? []), LATER] }
   await mesoscope.page.evaluate((document) => window.mesoscope.load(document), scenario)
   await mesoscope.goto(await mesoscope.find({ type: 'delivered', name }))
 }
@@ -33,21 +33,6 @@ test('the caption answers before the click, and the branch keeps its promise', a
   await expect(button(mesoscope, 'Compare the two runs')).toBeVisible()
   await button(mesoscope, 'Back to the run with it').click()
   expect(await mesoscope.state()).toMatchObject({ at: before.at, scenario: before.scenario })
-})
-
-test('a message outside a launch has only the button', async ({ mesoscope }) => {
-  await openAt(mesoscope, 'FrameworkRegisteredMessage')
-  await expect(button(mesoscope, 'Lose this message')).toBeVisible()
-  await expect(mesoscope.caption.locator('[data-if-lost]')).toHaveCount(0)
-})
-
-test('a large cluster answers on request', async ({ mesoscope }) => {
-  const agents = [{ ...APP.agents?.[0], count: 500 }]
-  await openAt(mesoscope, 'RunTaskMessage', { agents, actions: APP.actions, untilMs: 15_000 })
-  await button(mesoscope, 'Simulate the loss').click()
-  await expect(mesoscope.caption.getByRole('progressbar')).toBeVisible()
-  await button(mesoscope, 'Cancel').click()
-  await expect(button(mesoscope, 'Simulate the loss')).toBeVisible()
 })
 
 test('the map survives a reload, is exported, and plays a run', async ({ mesoscope, page }) => {

@@ -1,7 +1,9 @@
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import type { TextsOf } from '#content/locales/words.ts'
+import { played } from '#features/lessons/content/lessons/runs.fixture.ts'
 import { WHO_IS_NEXT } from '#features/lessons/content/lessons/who-is-next.ts'
 import type { ActionName } from '#model/actions/actions.ts'
+import { linkOfLesson } from '#store/links/writeLink.ts'
 import { nightlyIf } from '../nightly.ts'
 import { LessonPage } from '../pages/lesson.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
@@ -27,12 +29,10 @@ for (const lang of ['en', 'zh'] as const) {
           .getByRole('combobox')
           .first()
           .selectOption({ label: mesoscope.actionName(name) })
-      await mesoscope.open('', `?lesson=${WHO_IS_NEXT.id}`)
-      for (let step = 0; step < WEIGHT; step += 1) {
-        await expect(lesson.headline(step)).toBeVisible({ timeout: 20_000 })
-        await lesson.next.click()
-      }
+      await page.goto(`/${await linkOfLesson(WHO_IS_NEXT, true)}&p=${WEIGHT + 1}`)
       await expect(lesson.headline(WEIGHT)).toBeVisible({ timeout: 20_000 })
+      const { stop } = (await played(WHO_IS_NEXT)).partPositions[WEIGHT]
+      await expect.poll(() => mesoscope.state()).toMatchObject({ at: stop.at, playing: false })
       await mesoscope.breakIt('act.more')
       await choose('setWeight')
       await dialog.getByRole('combobox', { name: say('key.role'), exact: true }).fill('B')

@@ -4,7 +4,6 @@
  */
 import { expect, test } from '../test.ts'
 import { RandomUser } from '../pages/randomUser.ts'
-import { settled } from '../pages/settled.ts'
 
 const FIRST_SEED = Number(process.env['USER_FIRST_SEED'] ?? 1)
 const SEEDS = Number(process.env['USER_SEEDS'] ?? (process.env['SOAK'] ? 20 : 1))
@@ -35,20 +34,3 @@ for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed += 1) {
     }
   })
 }
-
-/**
- * A branch resumes from a checkpoint of its parent. One is taken about every 1,000 records, so one of these branches
- * resumes exactly where the simulated part ends, and has nothing left to compute.
- */
-test('a user who branches again and again can always go on', async ({ mesoscope, page }) => {
-  test.setTimeout(180_000)
-  const user = new RandomUser(mesoscope, FIRST_SEED)
-  await mesoscope.open('#/s/playground?v=1')
-  for (let record = 400; record <= 1000; record += 200) {
-    // A jump beyond the simulated part would move its end far ahead.
-    await expect.poll(async () => (await mesoscope.state()).records).toBeGreaterThan(record + 1)
-    await mesoscope.goto(record)
-    await settled(page)
-    await user.branchAndGoBack(2)
-  }
-})

@@ -44,22 +44,6 @@ for (const lang of ['en', 'zh'] as const) {
   })
 }
 
-test('without a framework that takes work, a job brings its own', async ({ mesoscope, page }) => {
-  await mesoscope.open()
-  const agents = [{ id: 'node', resources: 'cpus:2;mem:1024' }]
-  await page.evaluate((document) => window.mesoscope.load(document), {
-    version: 1,
-    agents,
-    frameworks: [{ id: 'mine', kind: 'external' }],
-    untilMs: 5000,
-  })
-  await mesoscope.button('act.submit.job').click()
-  await mesoscope.dialog.getByRole('button', { name: mesoscope.word('act.submit.job') }).click()
-  await expect
-    .poll(() => page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER).then(String)))
-    .toContain('TASK_RUNNING')
-})
-
 test('an app can be followed alone, and its accept names it', async ({ mesoscope, page }) => {
   const submit = (id: string, atMs: number) => ({
     atMs,

@@ -92,7 +92,7 @@ export class RandomUser {
   }
 
   /** Rare among random clicks, but common among users. After Back, a single Next must move on. */
-  async branchAndGoBack(backs: number): Promise<void> {
+  private async branchAndGoBack(backs: number): Promise<void> {
     const { mesoscope } = this
     const record = async (): Promise<number> => (await mesoscope.state()).record
     this.steps.push(`Branch from here, Back ${backs} times, Next`)
