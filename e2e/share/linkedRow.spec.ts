@@ -1,4 +1,6 @@
 import { deflateRawSync } from 'node:zlib'
+import { runOf } from '#derive/diagram/diagram.fixture.ts'
+import { recordAt } from '#model/trace/decode.ts'
 import type { Locator } from '@playwright/test'
 import { nightlyIf } from '../nightly.ts'
 import type { Mesoscope } from '../pages/mesoscope.ts'
@@ -12,6 +14,14 @@ const DEPTHS = { Overview: 'view=overview', Messages: 'depth=1', Inside: 'depth=
 const SELECTED = '[data-row].selected'
 /** A second branch without the scenario's second action. */
 const COMPARED = deflateRawSync(JSON.stringify([null, null, [1, '/actions/1']])).toString('base64url')
+
+/** Simulates a built-in scenario. The returned function finds the ordinal of its first record with some properties. */
+function recordsOf(id: string) {
+  const { trace } = runOf(id)
+  const records = Array.from({ length: trace.count }, (_, i) => recordAt(trace, i))
+  return (wanted: object): number =>
+    records.findIndex((record) => Object.entries(wanted).every(([key, value]) => record[key] === value))
+}
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -35,34 +45,29 @@ for (const viewport of WINDOWS)
 
     for (const [depth, query] of Object.entries(DEPTHS))
       test(`shows its selected row at ${depth}`, async ({ mesoscope, page }) => {
-        await mesoscope.open(`#/s/docker-app?v=1&${query}`)
-        const [request, accept] = [
-          await mesoscope.find({ type: 'sent', step: 4 }),
-          await mesoscope.find({ type: 'sent', step: 6 }),
-        ]
-        await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'deployment_success' }))
-        const links = new Map<number, string>()
-        for (const record of [accept, request]) {
-          const row = mesoscope.rowOf(record).first()
-          // Rows far from the view are not drawn.
-          await expect(async () => {
-            await mesoscope.rows.first().evaluate((first) => first.scrollIntoView({ block: 'end' }))
-            expect(await row.count()).toBe(1)
-          }).toPass({ intervals: [100] })
-          await row.dispatchEvent('click')
-          await expect(page).toHaveURL(new RegExp(`sel=ev:${record}\\b`))
-          links.set(record, new URL(page.url()).hash)
-        }
-        for (const [record, hash] of links)
-          await expectInLink(mesoscope, hash, `${SELECTED}[data-records~="${record}"]`)
+        const find = recordsOf('docker-app')
+        const [request, accept] = [find({ type: 'sent', step: 4 }), find({ type: 'sent', step: 6 })]
+        const at = find({ type: 'delivered', name: 'deployment_success' })
+        const expectSelected = (hash: string, record: number) =>
+          expectInLink(mesoscope, hash, `${SELECTED}[data-records~="${record}"]`)
+        await expectSelected(`#/s/docker-app?v=1&at=${at}&${query}&sel=ev:${accept}`, accept)
+        const row = mesoscope.rowOf(request).first()
+        // Rows far from the view are not drawn.
+        await expect(async () => {
+          await mesoscope.rows.first().evaluate((first) => first.scrollIntoView({ block: 'end' }))
+          expect(await row.count()).toBe(1)
+        }).toPass({ intervals: [100] })
+        await row.dispatchEvent('click')
+        await expect(page).toHaveURL(new RegExp(`sel=ev:${request}\\b`))
+        await expectSelected(new URL(page.url()).hash, request)
       })
 
     test('shows an earlier chapter, its row with details, and its row in a comparison', async ({ mesoscope }) => {
-      await mesoscope.open('#/s/dead-host?v=1&depth=2')
-      const submit = await mesoscope.find({ type: 'action' })
-      const request = await mesoscope.find({ type: 'sent', step: 4 })
-      const outcome = await mesoscope.find({ type: 'delivered', name: 'deployment_success' })
-      const at = await mesoscope.find({ type: 'task', state: 'TASK_UNREACHABLE' })
+      const find = recordsOf('dead-host')
+      const submit = find({ type: 'action' })
+      const request = find({ type: 'sent', step: 4 })
+      const outcome = find({ type: 'delivered', name: 'deployment_success' })
+      const at = find({ type: 'task', state: 'TASK_UNREACHABLE' })
       const link = `#/s/dead-host?v=1&at=${at}&depth=2`
       const chapter = `action-${submit}`
       await expectInLink(mesoscope, `${link}&sel=ch:${outcome}:${chapter}`, `[data-chapter=${chapter}] [data-row]`)

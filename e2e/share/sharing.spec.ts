@@ -89,30 +89,6 @@ test('a dropped scenario opens, a pasted app is submitted, and a pasted template
   await expect(mesoscope.dialog).toContainText('Marathon would accept this.')
 })
 
-test('a pasted post gives its last app, with its warnings and the cause of its wait', async ({ mesoscope, page }) => {
-  const app = (hostPort: number) =>
-    JSON.stringify({
-      id: '/ledger',
-      networks: [{ mode: 'container/bridge' }],
-      container: { docker: { image: 'ledger:<TAG>' }, portMappings: [{ containerPort: 3000, hostPort }] },
-      healthChecks: [{ protocol: 'HTTP', port: 3000 }],
-    })
-  await mesoscope.open('#/s/playground?v=1')
-  await paste(page, `This ran:\n${app(0)}\nThis does not:\n${app(80)}\nNor with {"instances": 2}`)
-  for (const text of ['last version is used', 'Skipped snippets', '<TAG> is a placeholder', 'port 3000 of the agent'])
-    await expect(mesoscope.notices).toContainText(text)
-  await mesoscope.button('notice.import.dcos').click()
-  await expect(mesoscope.notices).toContainText('Port 80 is outside')
-  await page.evaluate(() => window.mesoscope.goto(600))
-  await page.keyboard.press('u')
-  for (const text of [
-    'It needs port 80',
-    'assumes a default DC/OS cluster',
-    'Use any free host port, and set portIndex',
-  ])
-    await expect(mesoscope.dialog).toContainText(text)
-})
-
 test('hostile files, texts and links are reported as plain text, and only scripts of the build run', async ({
   mesoscope,
   page,

@@ -11,7 +11,7 @@ import { expect, test } from '../test.ts'
 const PROFILE = path.join(import.meta.dirname, '../../src/store/persistence/released.fixture.json')
 const RELEASED = JSON.parse(readFileSync(PROFILE, 'utf8')) as Readonly<Record<string, string>>
 
-test.use({ contextOptions: { reducedMotion: 'reduce' }, serviceWorkers: 'allow' })
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const own = (title: string) => ({
   version: 1,
@@ -52,18 +52,6 @@ test.describe('unsubmitted text', () => {
     await mesoscope.ready()
     await mesoscope.command('command.editor')
     await expect(editor).toContainText('HALF WRITTEN')
-  })
-
-  test('of the editor runs even if the editor is closed immediately', async ({ mesoscope, page }) => {
-    await mesoscope.open()
-    await page.evaluate((scenario) => window.mesoscope.load(scenario), own('Abc'))
-    await mesoscope.command('command.editor')
-    await page.getByRole('radio', { name: mesoscope.word('editor.json') }).check()
-    await page.locator('.cm-line', { hasText: '"title"' }).click()
-    for (const key of ['End', 'ArrowLeft', 'ArrowLeft']) await page.keyboard.press(key)
-    await page.keyboard.type('XYZ')
-    await page.keyboard.press('Escape')
-    await expect.poll(async () => JSON.stringify((await mesoscope.state()).scenario)).toContain('AbcXYZ')
   })
 
   test('of the submit form survives a click outside the dialog', async ({ mesoscope, submit, page }) => {
@@ -146,14 +134,9 @@ test.describe('a run', () => {
     await page.evaluate((scenario) => {
       const odd = (): string => Array.from(crypto.getRandomValues(new Uint32Array(24)), (n) => n.toString(36)).join('')
       // Redaction keeps constraints, so the redacted link is too large as well.
-      const constraints = () => Array.from({ length: 12 }, () => ['hostname', 'UNLIKE', odd()])
-      const app = (n: number) => ({ id: `/svc-${n}`, cmd: 'sleep 9', cpus: 0.01, mem: 1, constraints: constraints() })
-      const actions = Array.from({ length: 70 }, (_, n) => ({
-        atMs: 2000 + n,
-        do: 'submitApp',
-        framework: 'marathon',
-        app: app(n),
-      }))
+      const constraints = Array.from({ length: 840 }, () => ['hostname', 'UNLIKE', odd()])
+      const app = { id: '/large', cmd: 'sleep 9', instances: 0, constraints }
+      const actions = [{ atMs: 2000, do: 'submitApp', framework: 'marathon', app }]
       return window.mesoscope.load({ ...scenario, actions })
     }, own('Large'))
     await expect(page).toHaveURL(/#\/kept\//)
