@@ -29,7 +29,10 @@ const THREE_APPS = {
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('the cluster follows the cursor, backwards too', async ({ mesoscope, page }) => {
+test('the cluster follows the cursor, backwards too, and interrupted transitions end in the same picture', async ({
+  mesoscope,
+  page,
+}) => {
   const cluster = new Cluster(mesoscope)
   await cluster.open(THREE_APPS)
   await cluster.seek(51_200)
@@ -37,15 +40,12 @@ test('the cluster follows the cursor, backwards too', async ({ mesoscope, page }
   await expect(cluster.agent('agent-1')).toHaveAccessibleName(/free: 1 CPU, 2.5 GB; 2 CPUs short for \/db/)
   await expect(cluster.picture).toContainText(cluster.word('waiting.title'))
   expect(await violationsOf(axeOn(page))).toEqual([])
+  // The timeline gains a row for each app, and takes that height from the cards.
+  await expect(page.getByRole('button', { name: 'Instances of /db' })).toBeVisible()
   await cluster.seek(28_900)
   await expect(cluster.agent('agent-3')).toHaveAccessibleName(/Pulling nginx/)
   await expect(cluster.picture).not.toContainText('/db')
-  await cluster.showTab('timing')
-  await expect(cluster.section('launch.title')).toContainText('pulling the image')
-})
 
-test('interrupted transitions end in the picture that reduced motion shows at once', async ({ mesoscope, page }) => {
-  const cluster = new Cluster(mesoscope)
   const geometry = () =>
     cluster.picture.locator('[data-variant]').evaluateAll((boxes) =>
       boxes.map((box) =>
@@ -56,25 +56,32 @@ test('interrupted transitions end in the picture that reduced motion shows at on
           ?.map((n) => Math.round(Number(n))),
       ),
     )
-  await cluster.open(THREE_APPS)
-  // The timeline gains a row for each app, and takes that height from the cards.
-  await cluster.seek(51_200)
-  await expect(page.getByRole('button', { name: 'Instances of /db' })).toBeVisible()
-  await cluster.seek(28_900)
-  await expect(cluster.agent('agent-3')).toHaveAccessibleName(/Pulling nginx/)
   await expect(cluster.tasks).toHaveCount(6)
   await settled(page)
   const still = await geometry()
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   for (const atMs of [26_003, 51_200, 13_003, 25_500, 28_900]) await cluster.seek(atMs)
   await expect.poll(geometry).toEqual(still)
+
+  await cluster.showTab('timing')
+  await expect(cluster.section('launch.title')).toContainText('pulling the image')
 })
 
-test('the keyboard selects a task and kills it, and an agent is drained', async ({ mesoscope, page }) => {
+test('the keyboard opens and closes an agent’s card and kills a task, and an agent is drained', async ({
+  mesoscope,
+  page,
+}) => {
   const cluster = new Cluster(mesoscope)
   await cluster.open({ ...THREE_APPS, actions: [submit(12_000, web)] })
   await cluster.seek(20_000)
   await expect(cluster.tasks).toHaveCount(3)
+  await cluster.agent('agent-2').press('Enter')
+  await expect(page.locator('[data-agent-editor=agent-2]')).toBeVisible()
+  await expect(cluster.agent('agent-2')).toBeFocused()
+  await page.keyboard.press('Escape')
+  await expect(page.locator('[data-agent-editor]')).toHaveCount(0)
+  await expect(cluster.agent('agent-2')).toBeFocused()
+
   await mesoscope.setSpeed('16×')
   await cluster.agent('agent-1').focus()
   await page.keyboard.press('ArrowRight')
@@ -89,18 +96,6 @@ test('the keyboard selects a task and kills it, and an agent is drained', async 
   await expect(cluster.agent('agent-2')).toHaveAccessibleName(/drain/, { timeout: 40_000 })
   await cluster.add('do.addAgent')
   await expect(cluster.agent('agent-4')).toBeVisible({ timeout: 40_000 })
-})
-
-test('an agent keeps the focus when Enter opens its card, and Escape closes the card', async ({ mesoscope, page }) => {
-  const cluster = new Cluster(mesoscope)
-  await cluster.open({ ...THREE_APPS, actions: [submit(12_000, web)] })
-  await cluster.seek(20_000)
-  await cluster.agent('agent-2').press('Enter')
-  await expect(page.locator('[data-agent-editor=agent-2]')).toBeVisible()
-  await expect(cluster.agent('agent-2')).toBeFocused()
-  await page.keyboard.press('Escape')
-  await expect(page.locator('[data-agent-editor]')).toHaveCount(0)
-  await expect(cluster.agent('agent-2')).toBeFocused()
 })
 
 test('many agents are groups that open into tiles', async ({ mesoscope }) => {

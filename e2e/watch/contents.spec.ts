@@ -59,11 +59,23 @@ test.describe('at rest', () => {
       await expect(mesoscope.caption).not.toContainText('It carries')
     })
 
-  test('a selected row has its contents, which cover no row, and a result has none', async ({ mesoscope, page }) => {
+  test('a finished launch fits a laptop, and a selected row has its contents, which cover no row', async ({
+    mesoscope,
+    page,
+  }) => {
     await openBefore(mesoscope, 'ACCEPT')
     const accept = await mesoscope.find({ type: 'sent', name: 'ACCEPT' })
     await mesoscope.goto(accept + 450)
     await expect(contentsIn(page)).toHaveCount(0)
+    await expect(page.locator('.row .phase')).toHaveText(['Request', 'Offer', 'Decision', 'Launch', 'Status'])
+    await expect(page.locator('.row .step')).toHaveText(['4', '5', '6', '7', '8', '9', '10', '11', '12'])
+    for (const row of await page.locator('.row > .target').all()) await expect(row).toBeInViewport({ ratio: 0.99 })
+    await expect(page.locator('.row.bold, [data-head][data-active]')).toHaveCount(0)
+    const states = page.locator('.row .mark text').filter({ visible: true })
+    await expect(states).toHaveCount(0)
+    await page.locator('[data-row-label]', { hasText: 'accepts' }).hover()
+    await expect(states).toHaveText(['task staging'])
+
     await mesoscope.rowOf(accept).locator('[data-row-label]').click()
     await expect(page.getByRole('img', { name: 'Accepted: /web × 3 on agent-1, and 1 CPU goes back' })).toBeVisible()
     const [card, decline] = [await contentsIn(page).boundingBox(), page.locator('.row.decline')]
@@ -71,11 +83,9 @@ test.describe('at rest', () => {
     await expect(decline).toHaveClass(/later/)
     await decline.click()
     await expect(contentsIn(page, 'decline')).toBeVisible()
-  })
 
-  test('a clicked row stays under the pointer when the card above it closes', async ({ mesoscope, page }) => {
-    await openBefore(mesoscope, 'ACCEPT')
-    await mesoscope.goto((await mesoscope.find({ type: 'sent', name: 'ACCEPT' })) + 450)
+    // A clicked row stays under the pointer when the card above it closes.
+    await page.keyboard.press('Escape')
     await page.getByRole('radio', { name: mesoscope.word('depth.1') }).check()
     const [upper, lower] = [page.locator('.row.status').nth(-4), page.locator('.row.status').nth(-3)]
     await upper.locator('[data-row-label]').click()
@@ -86,23 +96,6 @@ test.describe('at rest', () => {
     await lower.locator('[data-row-label]').click()
     await expect(lower).toHaveAttribute('aria-pressed', 'true')
     await expect.poll(topOfLower).toBeCloseTo(before, 0)
-  })
-
-  test('a finished launch fits a laptop, with its phases and without a highlighted row', async ({
-    mesoscope,
-    page,
-  }) => {
-    await page.setViewportSize(LAPTOP)
-    await openBefore(mesoscope, 'ACCEPT')
-    await mesoscope.goto((await mesoscope.find({ type: 'sent', name: 'ACCEPT' })) + 450)
-    await expect(page.locator('.row .phase')).toHaveText(['Request', 'Offer', 'Decision', 'Launch', 'Status'])
-    await expect(page.locator('.row .step')).toHaveText(['4', '5', '6', '7', '8', '9', '10', '11', '12'])
-    for (const row of await page.locator('.row > .target').all()) await expect(row).toBeInViewport({ ratio: 0.99 })
-    await expect(page.locator('.row.bold, [data-head][data-active]')).toHaveCount(0)
-    const states = page.locator('.row .mark text').filter({ visible: true })
-    await expect(states).toHaveCount(0)
-    await page.locator('[data-row-label]', { hasText: 'accepts' }).hover()
-    await expect(states).toHaveText(['task staging'])
   })
 
   test('at Messages, they lie on no text of the messages that are still in flight', async ({ mesoscope, page }) => {

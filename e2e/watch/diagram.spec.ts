@@ -73,18 +73,6 @@ test('a Docker launch has its pull as a bar, also in a saved picture, and its ph
   for (const part of ['>mesos-docker-executor<', 'docker inspect', 'width="10"']) expect(svg).toContain(part)
 })
 
-test('a state mark is a record of the trace, and opens its chart beside the diagram', async ({ mesoscope, page }) => {
-  await afterLaunch(mesoscope, 1)
-  const mark = mesoscope.diagram.locator('[data-transition]').filter({ hasText: 'task running' }).last()
-  const ordinal = Number(await mark.getAttribute('data-transition'))
-  const record: unknown = JSON.parse(await page.evaluate((n) => window.mesoscope.lines(n, n), ordinal))
-  expect(record).toMatchObject({ type: 'state', of: expect.stringMatching(/^master\/task:/) })
-  await mark.click()
-  await expect(page.locator('[data-machine^="master/task:"]')).toBeVisible()
-  await expect(mesoscope.diagram.locator(`[data-transition="${ordinal}"]`)).toHaveClass(/open/)
-  await expect(mesoscope.diagram).toBeInViewport({ ratio: 1 })
-})
-
 test('Inside follows one instance; all rows are reached by scrolling, though few are drawn', async ({
   mesoscope,
   page,
@@ -122,8 +110,21 @@ test('a folded program unfolds instead of another, and a lane can be hidden', as
   await expect(lane).toBeVisible()
 })
 
-test('rows are selected and visited by keyboard, and show causes, matches and markers', async ({ mesoscope, page }) => {
+test('a state mark opens its chart, and rows are visited by keyboard and show causes, matches and markers', async ({
+  mesoscope,
+  page,
+}) => {
   await afterLaunch(mesoscope, 1)
+  const mark = mesoscope.diagram.locator('[data-transition]').filter({ hasText: 'task running' }).last()
+  const ordinal = Number(await mark.getAttribute('data-transition'))
+  const transition: unknown = JSON.parse(await page.evaluate((n) => window.mesoscope.lines(n, n), ordinal))
+  expect(transition).toMatchObject({ type: 'state', of: expect.stringMatching(/^master\/task:/) })
+  await mark.click()
+  await expect(page.locator('[data-machine^="master/task:"]')).toBeVisible()
+  await expect(mesoscope.diagram.locator(`[data-transition="${ordinal}"]`)).toHaveClass(/open/)
+  await expect(mesoscope.diagram).toBeInViewport({ ratio: 1 })
+  await mesoscope.alone()
+
   const { record } = await mesoscope.state()
   await page.keyboard.press('m')
   await expect(mesoscope.diagram).toContainText('⚑')

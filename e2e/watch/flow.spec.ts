@@ -92,7 +92,12 @@ test('rows are selected and explained, and open in the Overview @everywhere', as
   await expectAccessible(page, { name: 'Flow' }, 'all')
 })
 
-test('a result is shared as a link, a picture and a web page', async ({ mesoscope, page, browser, context }) => {
+test('an outage is shared as a link, a picture and a web page, and has the figure for DC/OS in both views', async ({
+  mesoscope,
+  page,
+  browser,
+  context,
+}) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await openFlow(mesoscope)
   await powerOffAndWait(mesoscope)
@@ -129,18 +134,15 @@ test('a result is shared as a link, a picture and a web page', async ({ mesoscop
   await expect.poll(async () => (await recipient.state()).record).toBeLessThan(record)
   expect(await recipient.state()).toMatchObject({ view: 'flow', playing: true })
   await phone.context().close()
-})
 
-test('an outage has the figure for DC/OS in both views, and a reload shows an old row', async ({ mesoscope, page }) => {
-  await openFlow(mesoscope)
-  await powerOffAndWait(mesoscope)
-  await mesoscope.button('transport.pause').click()
+  await page.keyboard.press('Escape')
   const link = mesoscope.caption.getByRole('button', { name: /limit of 20: down for 3\d\d\ss/ })
   await expect(link).toBeVisible({ timeout: 30_000 })
   await button(page, 'Open in the Overview').click()
   await expect(page.locator('[data-flow]')).toHaveCount(0)
   await expect(link).toBeVisible({ timeout: 30_000 })
 
+  // A reload shows an old row.
   await page.keyboard.press('v')
   await page.locator('[data-flow] [role=listbox]').hover()
   await page.mouse.wheel(0, -100_000)
@@ -173,7 +175,7 @@ test('a fix applies while it plays, and its result opens in the Overview', async
   expect(await mesoscope.state()).toMatchObject({ view: 'overview', playing: false })
 })
 
-test('it works in a presentation and in an embedded page', async ({ mesoscope, page }) => {
+test('it works in a handout, in a presentation and in an embedded page', async ({ mesoscope, page }) => {
   const expectNextRow = async (): Promise<void> => {
     const host = page.locator('[data-host="agent-4"]')
     // In Present's scaled page, Chromium rounds a whole box's ratio to 0.9999997. Its edges are exact.
@@ -186,6 +188,16 @@ test('it works in a presentation and in an embedded page', async ({ mesoscope, p
     await expect(rowsOf(page).last()).not.toHaveAttribute('data-records', last)
   }
   await openFlow(mesoscope)
+  const headline = await mesoscope.caption.getByRole('heading').innerText()
+  await mesoscope.run('command.handout')
+  const handout = page.getByRole('dialog', { name: 'Handout' })
+  await expect(handout.getByRole('button', { name: 'Print', exact: true })).toBeEnabled({ timeout: 30_000 })
+  await expect(handout.getByRole('article').getByRole('heading').first()).toHaveText(headline)
+  const picture = decodeURIComponent(await handout.locator('image').first().getAttribute('href'))
+  for (const text of ['>agent-1<', '>agent-4<', '>Submit /db']) expect(picture).toContain(text)
+  await page.keyboard.press('Escape')
+  await expect(handout).toHaveCount(0)
+
   await mesoscope.run('command.present')
   await expect(mesoscope.button('top.share')).toHaveCount(0)
   await expectNextRow()
@@ -204,15 +216,4 @@ test('its code loads only when it is opened', async ({ mesoscope, page }) => {
   await page.keyboard.press('v')
   await expect(page.locator('[data-host]')).toHaveCount(3)
   expect(await hasFlowCode()).toBe(true)
-})
-
-test('the handout has Flow’s headline, its rows and a lifeline for each host', async ({ mesoscope, page }) => {
-  await openFlow(mesoscope)
-  const headline = await mesoscope.caption.getByRole('heading').innerText()
-  await mesoscope.run('command.handout')
-  const handout = page.getByRole('dialog', { name: 'Handout' })
-  await expect(handout.getByRole('button', { name: 'Print', exact: true })).toBeEnabled({ timeout: 30_000 })
-  await expect(handout.getByRole('article').getByRole('heading').first()).toHaveText(headline)
-  const picture = decodeURIComponent(await handout.locator('image').first().getAttribute('href'))
-  for (const text of ['>agent-1<', '>agent-4<', '>Submit /db']) expect(picture).toContain(text)
 })

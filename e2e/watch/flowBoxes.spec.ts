@@ -95,7 +95,10 @@ test('a task keeps its state machines while it plays, and in a link', async ({ m
   expect((await chart.boundingBox()).x).toBeGreaterThanOrEqual(flow.x + flow.width)
 })
 
-test('the master’s popover changes a weight without playing', async ({ mesoscope, page }) => {
+test('the master’s popover changes a weight without playing, and on a phone a popover is a sheet', async ({
+  mesoscope,
+  page,
+}) => {
   await openAt(mesoscope, 28_000, COMPETITION)
   await boxOf(page, 'master').click()
   await expect(popoverOf(page).locator('[data-share=batch]')).toContainText('63% dominant')
@@ -105,6 +108,37 @@ test('the master’s popover changes a weight without playing', async ({ mesosco
   const { playing, scenario } = await mesoscope.state()
   expect(playing).toBe(false)
   expect(scenario.actions.filter((action) => action.do === 'setWeight')).toMatchObject([{ weight: 3 }])
+
+  await popoverOf(page).getByRole('button', { name: 'Close' }).click()
+  await page.setViewportSize({ width: 390, height: 664 })
+  await boxOf(page, 'marathon').click()
+  await expect(popoverOf(page)).toBeInViewport({ ratio: 0.99 })
+  await mesoscope.button('narration.back').click()
+  await popoverOf(page).getByRole('button', { name: 'Close' }).click()
+  await expect(popoverOf(page)).toHaveCount(0)
+})
+
+test('a popover is part of a picture, with its dead tasks struck through, and shows the moment of a selected row', async ({
+  mesoscope,
+  page,
+}) => {
+  await openAt(mesoscope, 25_000, [POWER_OFF])
+  await boxOf(page, 'agent-1').getByRole('button', { name: 'agent-1', exact: true }).press('Enter')
+  await mesoscope.openExports()
+  const [download] = await Promise.all([page.waitForEvent('download'), mesoscope.button('share.svg').click()])
+  const svg = await readFile(await download.path(), 'utf8')
+  expect(svg).toContain('Master’s view')
+  expect(svg).not.toContain('Restart agent-1')
+  // The host's block, and the three tasks in the popover.
+  expect(svg.match(/text-decoration="line-through"[^>]*>\/web</g)).toHaveLength(4)
+  await mesoscope.button('dialog.close').and(mesoscope.dialog.getByRole('button')).first().click()
+  await popoverOf(page).getByRole('button', { name: 'Close' }).click()
+
+  await page.getByRole('option', { name: /^\/web ×\s3 running/ }).click()
+  await boxOf(page, 'agent-1').getByRole('button', { name: 'agent-1', exact: true }).press('Enter')
+  await expect(popoverOf(page).locator('header')).toContainText(/running\s*at 8/)
+  await expect(popoverOf(page)).toContainText('Used by tasks3 CPUs')
+  await expect(popoverOf(page).getByRole('button', { name: 'Restart agent-1' })).toBeVisible()
 })
 
 for (const width of [1366, 390])
@@ -125,7 +159,10 @@ for (const width of [1366, 390])
     expect(scenario.actions.filter(({ agent }) => agent === 'agent-1')).toMatchObject([{ do: 'powerOff' }])
   })
 
-test('hosts that are out of view are counted, and a narrow dead host says so', async ({ mesoscope, page }) => {
+test('hosts that are out of view are counted, a narrow dead host says so, and a link scrolls to its popover', async ({
+  mesoscope,
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 650 })
   await openAt(mesoscope, 25_000, [POWER_OFF], 9)
   await expect(boxOf(page, 'agent-1').getByText('powered off')).toBeVisible()
@@ -133,37 +170,12 @@ test('hosts that are out of view are counted, and a narrow dead host says so', a
   await page.getByRole('button', { name: /more hosts ›/ }).click()
   await expect(boxOf(page, 'agent-9')).toBeInViewport()
   await expect(page.getByRole('button', { name: /‹ \d more hosts/ })).toBeVisible()
-})
 
-test('a link scrolls to the host of its popover', async ({ mesoscope, page }) => {
-  await page.setViewportSize({ width: 1280, height: 650 })
-  await openAt(mesoscope, 25_000, [], 9)
   await boxOf(page, 'agent-9').getByRole('button', { name: 'agent-9', exact: true }).press('Enter')
   await expect(page).toHaveURL(/open=.*agent-9/)
   await page.reload()
   await expect(popoverOf(page)).toContainText('agent-9')
   await expect(boxOf(page, 'agent-9')).toBeInViewport({ ratio: 0.9 })
-})
-
-test('a popover shows the moment of a selected row', async ({ mesoscope, page }) => {
-  await openAt(mesoscope, 25_000, [POWER_OFF])
-  await page.getByRole('option', { name: /^\/web ×\s3 running/ }).click()
-  await boxOf(page, 'agent-1').getByRole('button', { name: 'agent-1', exact: true }).press('Enter')
-  await expect(popoverOf(page).locator('header')).toContainText(/running\s*at 8/)
-  await expect(popoverOf(page)).toContainText('Used by tasks3 CPUs')
-  await expect(popoverOf(page).getByRole('button', { name: 'Restart agent-1' })).toBeVisible()
-})
-
-test('a picture has the open popover, and strikes dead tasks through', async ({ mesoscope, page }) => {
-  await openAt(mesoscope, 25_000, [POWER_OFF])
-  await boxOf(page, 'agent-1').getByRole('button', { name: 'agent-1', exact: true }).press('Enter')
-  await mesoscope.openExports()
-  const [download] = await Promise.all([page.waitForEvent('download'), mesoscope.button('share.svg').click()])
-  const svg = await readFile(await download.path(), 'utf8')
-  expect(svg).toContain('Master’s view')
-  expect(svg).not.toContain('Restart agent-1')
-  // The host's block, and the three tasks in the popover.
-  expect(svg.match(/text-decoration="line-through"[^>]*>\/web</g)).toHaveLength(4)
 })
 
 test.describe('on a phone, Flow has 45% of the height', () => {
@@ -220,14 +232,4 @@ test('the boxes of three schedulers and nine hosts cut no text at 1366×650', as
     }),
   )
   expect(outside).toEqual([])
-})
-
-test('on a phone, a popover is a sheet above the play buttons', async ({ mesoscope, page }) => {
-  await openAt(mesoscope, 15_000)
-  await page.setViewportSize({ width: 390, height: 664 })
-  await boxOf(page, 'marathon').click()
-  await expect(popoverOf(page)).toBeInViewport({ ratio: 0.99 })
-  await mesoscope.button('narration.back').click()
-  await popoverOf(page).getByRole('button', { name: 'Close' }).click()
-  await expect(popoverOf(page)).toHaveCount(0)
 })

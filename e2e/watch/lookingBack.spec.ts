@@ -17,10 +17,10 @@ const OUTCOMES = [
 ] as const
 
 const INPUTS = {
-  mouse: (target: Locator) => target.click(),
+  'keyboard and mouse': (target: Locator, turn = 0) => (turn % 2 ? target.click() : target.press('Enter')),
   // Each line is scrolled to the centre, and two quick taps on one spot would be a double tap.
-  touch: (target: Locator, x?: number) => target.tap(x ? { position: { x, y: 14 } } : {}),
-  keyboard: (target: Locator) => target.press('Enter'),
+  touch: (target: Locator, turn?: number) =>
+    target.tap(turn === undefined ? {} : { position: { x: turn % 2 ? 100 : 250, y: 14 } }),
 }
 
 for (const [input, activate] of Object.entries(INPUTS)) {
@@ -41,7 +41,7 @@ for (const [input, activate] of Object.entries(INPUTS)) {
         await line.evaluate((element) => element.scrollIntoView({ block: 'center' }))
         const top = () => line.evaluate((element) => element.getBoundingClientRect().top)
         const before = await top()
-        await activate(line, i % 2 ? 100 : 250)
+        await activate(line, i)
         await expect(headline).toContainText(outcome)
         await expect(line).toHaveAttribute('aria-expanded', 'true')
         await expect(overview.chapters.last()).toContainText('/cache loses 4 instances')

@@ -68,7 +68,10 @@ test('the state chart shows the path of an instance, stays still, opens a group,
   expect(createActor(machineFromCode(copied)).start().getSnapshot().status).toBe('active')
 })
 
-test('the strips are in view below the cluster, follow a step, and open their chart', async ({ mesoscope, page }) => {
+test('the strips follow a step and open their chart, and so does a state mark, until the cursor moves', async ({
+  mesoscope,
+  page,
+}) => {
   await mesoscope.open('#/s/first-app?v=1&at=0&view=overview')
   const heading = page.locator('[data-machines-of]')
   await expect(heading).toHaveAttribute('data-machines-of', 'cluster')
@@ -92,13 +95,7 @@ test('the strips are in view below the cluster, follow a step, and open their ch
   await expect(page.locator('[data-chart] [aria-current]')).toHaveAttribute('data-chart-state', 'Provisioned')
   await page.keyboard.press('Escape')
   await expect(strips.first()).toBeVisible()
-})
 
-test('a state mark opens its chart beside the diagram at that transition, until the cursor moves', async ({
-  mesoscope,
-  page,
-}) => {
-  await mesoscope.open('#/s/first-app?v=1&at=0&view=overview')
   await page.keyboard.press('End')
   const mark = page.locator('[data-transition]', { hasText: 'provisioned' })
   await mark.click()

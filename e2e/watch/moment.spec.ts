@@ -4,14 +4,26 @@ import { expect, test } from '../test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('a click on a chapter shows its outcome, and its triangle only unfolds it', async ({ mesoscope }) => {
+test('a click on a chapter shows its outcome, its triangle only unfolds it, and a reload keeps the caption', async ({
+  mesoscope,
+  page,
+}) => {
   const overview = new Overview(mesoscope)
+  const text = overview.caption.locator('[aria-live]').first()
+  const expectSameAfterReload = async () => {
+    await expect(page).toHaveURL(new RegExp(`at=${(await mesoscope.state()).record}&`))
+    const before = String(await text.textContent())
+    await page.reload()
+    await mesoscope.ready()
+    await expect(text).toHaveText(before)
+  }
   await overview.open()
   await overview.example('plain')
   const launched = await mesoscope.state()
   await new Cluster(mesoscope).add('do.addAgent')
   await expect(overview.region).toContainText('4 active')
   await overview.skipToResult()
+  await expectSameAfterReload()
   const [added, headline] = [await mesoscope.state(), await overview.caption.getByRole('heading').first().innerText()]
   const launch = overview.chapters.filter({ hasText: 'Submit' })
   await launch.locator('svg').click()
@@ -24,25 +36,7 @@ test('a click on a chapter shows its outcome, and its triangle only unfolds it',
   expect((await mesoscope.state()).record).toBe(added.record)
   await launch.dblclick()
   expect((await mesoscope.state()).record).toBe(launched.record)
-})
 
-test('a reload shows the caption of a pause, and that of a step at Messages', async ({ mesoscope, page }) => {
-  const overview = new Overview(mesoscope)
-  const text = overview.caption.locator('[aria-live]').first()
-  const expectSameAfterReload = async () => {
-    await expect(page).toHaveURL(new RegExp(`at=${(await mesoscope.state()).record}&`))
-    const before = String(await text.textContent())
-    await page.reload()
-    await mesoscope.ready()
-    await expect(text).toHaveText(before)
-  }
-  await overview.open()
-  await overview.example('plain')
-  await new Cluster(mesoscope).add('do.addAgent')
-  await expect(overview.region).toContainText('4 active')
-  await overview.skipToResult()
-  await expectSameAfterReload()
-  await overview.chapters.filter({ hasText: 'Submit' }).dblclick()
   await page.getByRole('radio', { name: mesoscope.word('depth.1') }).check()
   await mesoscope.button('narration.back').click()
   await expect(overview.caption.locator('[data-why]')).toBeVisible()

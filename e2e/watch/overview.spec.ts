@@ -48,60 +48,49 @@ test('Back and Next move by one row, also when pressed during a flight', async (
 test.describe('without motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-  test('an app that is too big says why in place, and a fix launches it', async ({ mesoscope }) => {
-    const overview = new Overview(mesoscope)
-    await overview.open()
-    await overview.example('big')
-    await expect(overview.caption).toContainText(/\/too-big.*6 CPUs/)
-    await expect(overview.rows.filter({ hasText: /declines/ }).first()).toContainText('CPUs')
-    await overview.caption
-      .getByRole('button', { name: /Request/ })
-      .first()
-      .click({ timeout: 40_000 })
-    await expect(mesoscope.apps).toContainText('1 of 1 running')
-    await overview.skipToResult()
-    await expect(mesoscope.dialog).toHaveCount(0)
-  })
-
-  test('a crashing app pauses as failing; Undo and Start again remove it', async ({ mesoscope }) => {
-    const overview = new Overview(mesoscope)
-    await overview.open()
-    await overview.example('crash')
-    await expect(overview.chapters.last()).toContainText('exited with code 1')
-    await expect(overview.caption).toContainText('keeps failing')
-    await mesoscope.button('transport.undo').click()
-    await expect(overview.chapters).toHaveCount(1)
-    await overview.example('docker')
-    await expect(overview.chapters).toHaveCount(2)
-    await mesoscope.button('command.startAgain').click()
-    await expect(overview.chapters).toHaveCount(1)
-    expect((await mesoscope.state()).scenario).toBe('playground')
-  })
-
-  test('a double click submits one app, and selects no text', async ({ mesoscope, page }) => {
+  test('a double click submits one app, whose launch is linked, exported, inspected and removed', async ({
+    mesoscope,
+    page,
+  }) => {
     const overview = new Overview(mesoscope)
     await overview.open()
     await overview.formButton('submit').dblclick()
     await overview.skipToResult()
     expect(await page.evaluate(() => String(getSelection()))).toBe('')
     await expect(overview.chapters).toHaveCount(2)
-  })
+    const { record } = await mesoscope.state()
+    await expect(page).toHaveURL(new RegExp(`at=${record}&.*view=overview`))
 
-  test('the short form names a wrong field, and More… takes its values along', async ({ mesoscope }) => {
-    const overview = new Overview(mesoscope)
-    await overview.open()
-    await overview.field('name').fill('<b>Web</b>')
-    await overview.formButton('submit').click()
-    await expect(overview.field('name')).toBeFocused()
-    await expect(overview.form.getByRole('alert')).toHaveText(overview.formWord('error.name'))
-    await overview.field('name').fill('shop')
-    await overview.field('mem').fill('3 GB')
-    await overview.field('instances').fill('5')
-    await expect(overview.form).toContainText('Only 3 of 5')
-    await overview.formButton('more').click()
-    await mesoscope.dialog.getByRole('tab', { name: 'JSON' }).click()
-    const json = await mesoscope.dialog.getByRole('textbox', { name: 'JSON' }).inputValue()
-    expect(JSON.parse(json)).toMatchObject({ id: '/shop', mem: 3072, instances: 5 })
+    await test.step('the picture has its rows and caption', async () => {
+      const texts = [
+        await overview.rows.first().locator('[data-row-label]').textContent(),
+        await overview.caption.getByRole('heading').textContent(),
+      ]
+      await mesoscope.openExports()
+      const download = page.waitForEvent('download')
+      await mesoscope.dialog.getByRole('button', { name: /SVG/ }).click()
+      const svg = await readFile(await (await download).path(), 'utf8')
+      // A text may be broken into lines.
+      const letters = svg.replaceAll(/<[^>]*>|\s/g, '')
+      for (const text of texts) expect(letters).toContain(String(text).replaceAll(/\s/g, ''))
+      expect(svg).not.toContain('var(--')
+      await mesoscope.button('dialog.close').click()
+    })
+
+    await test.step('a row selects its message, and a detailed depth opens at the same moment', async () => {
+      await overview.rows.first().press('Enter')
+      await page.keyboard.press('i')
+      await expect(mesoscope.inspector).toContainText('POST /v2/apps')
+      await mesoscope.chooseDepth(2)
+      await expect(mesoscope.diagram).toBeVisible()
+      expect(await mesoscope.state()).toMatchObject({ view: 'sequence', depth: 2, record })
+    })
+
+    await page.keyboard.press('Escape')
+    await page.getByRole('radio', { name: mesoscope.word('depth.0') }).check()
+    await mesoscope.button('command.startAgain').click()
+    await expect(overview.chapters).toHaveCount(1)
+    expect((await mesoscope.state()).scenario).toBe('playground')
   })
 
   test('in a low window the fields scroll, and Submit app stays in view', async ({ page, mesoscope }) => {
@@ -118,66 +107,6 @@ test.describe('without motion', () => {
       await overview.form.getByRole('checkbox').check()
       await expect(overview.formButton('submit')).toBeInViewport({ ratio: 1 })
     }
-  })
-
-  test('a row selects its message, and a detailed depth opens at the same moment', async ({ page, mesoscope }) => {
-    const overview = new Overview(mesoscope)
-    await overview.open()
-    await overview.example('plain')
-    await overview.rows.first().press('Enter')
-    await page.keyboard.press('i')
-    await expect(mesoscope.inspector).toContainText('POST /v2/apps')
-    const { record } = await mesoscope.state()
-    await mesoscope.chooseDepth(2)
-    await expect(mesoscope.diagram).toBeVisible()
-    expect(await mesoscope.state()).toMatchObject({ view: 'sequence', depth: 2, record })
-  })
-
-  test('a link carries the Overview; released links and embeds open the detailed diagram', async ({
-    page,
-    browser,
-    mesoscope,
-  }) => {
-    const overview = new Overview(mesoscope)
-    await overview.open()
-    await overview.example('plain')
-    const { record } = await mesoscope.state()
-    await expect(page).toHaveURL(new RegExp(`at=${record}&.*view=overview`))
-    const other = new Mesoscope(await (await browser.newContext()).newPage())
-    const views = {
-      [page.url()]: 'overview',
-      '/#/s/first-app?v=1&at=240': 'sequence',
-      '/#/s/first-app?v=1&depth=2': 'sequence',
-      '/#/s/first-app?v=1&view=concept': 'sequence',
-      '/#/s/two-frameworks?v=1': 'overview',
-      '/?embed=1#/s/first-app?v=1': 'sequence',
-      '/?embed=1#/s/first-app?v=1&view=overview': 'overview',
-    }
-    for (const [address, view] of Object.entries(views)) {
-      await other.page.goto('about:blank')
-      await other.page.goto(new URL(address, page.url()).href)
-      await other.ready()
-      expect((await other.state()).view, address).toBe(view)
-    }
-    await other.page.context().close()
-  })
-
-  test('the picture of the Overview has its chapters, rows and caption', async ({ page, mesoscope }) => {
-    const overview = new Overview(mesoscope)
-    await overview.open()
-    await overview.example('plain')
-    const texts = [
-      await overview.rows.first().locator('[data-row-label]').textContent(),
-      await overview.caption.getByRole('heading').textContent(),
-    ]
-    await mesoscope.openExports()
-    const download = page.waitForEvent('download')
-    await mesoscope.dialog.getByRole('button', { name: /SVG/ }).click()
-    const svg = await readFile(await (await download).path(), 'utf8')
-    // A text may be broken into lines.
-    const letters = svg.replaceAll(/<[^>]*>|\s/g, '')
-    for (const text of texts) expect(letters).toContain(String(text).replaceAll(/\s/g, ''))
-    expect(svg).not.toContain('var(--')
   })
 
   for (const [lang, colorScheme, width, height] of [

@@ -14,7 +14,7 @@ test.describe('playing the first app', () => {
     expect(seen).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])
   })
 
-  test('draws each step between the figure’s lanes', async ({ mesoscope }) => {
+  test('draws each step between the figure’s lanes, and a message in flight', async ({ mesoscope }) => {
     await mesoscope.open()
     const figure = [
       [1, 'GET /v2/info', 'You', 'Marathon'],
@@ -35,36 +35,7 @@ test.describe('playing the first app', () => {
       await mesoscope.drawn()
       await expect(mesoscope.message(label, { from, to }).first(), `step ${step}`).toBeAttached()
     }
-  })
 
-  test('steps forward and back exactly onto records, and updates the address bar', async ({ mesoscope }) => {
-    await mesoscope.open()
-    await mesoscope.button('narration.next').click()
-    await mesoscope.button('narration.next').click()
-    const there = await mesoscope.state()
-    await mesoscope.button('narration.next').click()
-    expect((await mesoscope.state()).record).toBeGreaterThan(there.record)
-    await mesoscope.button('narration.back').click()
-    expect(await mesoscope.state()).toMatchObject({ record: there.record, at: there.at, playing: false })
-    await expect(mesoscope.page).toHaveURL(new RegExp(`at=${there.record}&`))
-  })
-
-  test('jumps to the end and to the start', async ({ mesoscope }) => {
-    await mesoscope.open()
-    await mesoscope.computed()
-    await mesoscope.more('command.toEnd')
-    const { record, records } = await mesoscope.state()
-    expect(record).toBe(records - 1)
-    await mesoscope.button('transport.more').click()
-    const menu = mesoscope.page.getByRole('menu')
-    await expect(menu).toContainText(mesoscope.word('transport.event', { n: records, count: records }))
-    await mesoscope.page.keyboard.press('Escape')
-    await mesoscope.more('command.toStart')
-    expect((await mesoscope.state()).record).toBe(-1)
-  })
-
-  test('shows a message in flight', async ({ mesoscope }) => {
-    await mesoscope.open()
     const sent = await mesoscope.find({ type: 'sent', step: 4 })
     await mesoscope.goto(sent)
     await mesoscope.drawn()
@@ -75,8 +46,30 @@ test.describe('playing the first app', () => {
     await expect(message).not.toHaveAccessibleName(new RegExp(mesoscope.word('phase.flying')))
   })
 
-  test('is controlled by the timeline slider', async ({ mesoscope }) => {
+  test('steps exactly onto records, updates the address bar, jumps to both ends, and follows the slider', async ({
+    mesoscope,
+  }) => {
     await mesoscope.open()
+    await mesoscope.button('narration.next').click()
+    await mesoscope.button('narration.next').click()
+    const there = await mesoscope.state()
+    await mesoscope.button('narration.next').click()
+    expect((await mesoscope.state()).record).toBeGreaterThan(there.record)
+    await mesoscope.button('narration.back').click()
+    expect(await mesoscope.state()).toMatchObject({ record: there.record, at: there.at, playing: false })
+    await expect(mesoscope.page).toHaveURL(new RegExp(`at=${there.record}&`))
+
+    await mesoscope.computed()
+    await mesoscope.more('command.toEnd')
+    const { record, records } = await mesoscope.state()
+    expect(record).toBe(records - 1)
+    await mesoscope.button('transport.more').click()
+    const menu = mesoscope.page.getByRole('menu')
+    await expect(menu).toContainText(mesoscope.word('transport.event', { n: records, count: records }))
+    await mesoscope.page.keyboard.press('Escape')
+    await mesoscope.more('command.toStart')
+    expect((await mesoscope.state()).record).toBe(-1)
+
     await mesoscope.scrubber.click()
     const { at } = await mesoscope.state()
     expect(at).toBeGreaterThan(0)
@@ -133,13 +126,15 @@ test.describe('the narration', () => {
     }
   })
 
-  test('pauses at the row of a sentence that is clicked', async ({ mesoscope }) => {
+  test('pauses at the row of a sentence that is clicked, and only then gives its reason', async ({ mesoscope }) => {
     const overview = new Overview(mesoscope)
     await overview.open()
     await overview.formButton('submit').click()
     const sentences = overview.caption.locator('[data-narration]').getByRole('button')
     await expect(sentences.nth(1)).toContainText('The master offers')
+    await expect(overview.caption.locator('p')).toHaveCount(0)
     await sentences.first().click()
+    await expect(overview.caption.locator('p').first()).toBeVisible()
     await expect(overview.caption.getByRole('heading').first()).toContainText('You ask Marathon')
     expect((await mesoscope.state()).playing).toBe(false)
   })

@@ -3,7 +3,10 @@ import { expect, test } from '../test.ts'
 test.use({ prefersDetails: true, contextOptions: { reducedMotion: 'reduce' } })
 
 test.describe('the same run in other panels', () => {
-  test('as a table: rows and diagram share the selection, and Enter moves the cursor', async ({ mesoscope, page }) => {
+  test('as a table that shares the diagram’s selection, moves the cursor at Enter, and can be copied', async ({
+    mesoscope,
+    page,
+  }) => {
     await mesoscope.open()
     const step5 = await mesoscope.find({ type: 'sent', step: 5 })
     await mesoscope.goto(step5)
@@ -18,12 +21,8 @@ test.describe('the same run in other panels', () => {
     await expect(page).toHaveURL(/sel=ev/)
     await page.keyboard.press('Enter')
     await expect.poll(async () => (await mesoscope.state()).record).toBeLessThan(step5)
-  })
 
-  test('as a table that can be copied', async ({ mesoscope, page, context }) => {
-    await context.grantPermissions(['clipboard-read', 'clipboard-write'])
-    await mesoscope.open()
-    await page.keyboard.press('T')
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
     await mesoscope.button('transcript.copy.markdown').click()
     await expect(mesoscope.button('share.copied')).toBeVisible()
     const copied = await page.evaluate(() => navigator.clipboard.readText())

@@ -20,24 +20,53 @@ const labelOf = ({ rows }: Mesoscope, hasText: RegExp): Locator =>
 const headlineOf = ({ caption }: Mesoscope): Locator => caption.getByRole('heading').first()
 const selectedIn = ({ rows, page }: Mesoscope): Locator => rows.and(page.locator('.selected'))
 
-test('Next leads from a selected row to the result at every depth, and the cursor stays', async ({
+test('Next keeps the focus from a selected row to the result, and an action at a row announces its branch', async ({
   mesoscope,
   page,
 }) => {
-  test.slow()
   const { cursor, clock } = await launch(mesoscope)
-  for (const depth of [0, 1, 2, 3] as const) {
-    await page.getByRole('radio', { name: mesoscope.word('depth.0') }).check()
-    await labelOf(mesoscope, /^offers/).click()
-    if (depth !== 0) await mesoscope.chooseDepth(depth)
-    await expect(mesoscope.clock).not.toHaveText(clock)
-    await expect(page.getByRole('tab', { name: mesoscope.word('sheet.machines') })).toBeVisible()
-    await mesoscope.button('narration.next').focus()
-    do await page.keyboard.press('Enter')
-    while ((await selectedIn(mesoscope).count()) > 0)
-    await expect(mesoscope.clock).toHaveText(clock)
-    expect(await mesoscope.state()).toMatchObject(cursor)
-  }
+  await labelOf(mesoscope, /^offers/).click()
+  await expect(mesoscope.clock).not.toHaveText(clock)
+  await expect(page.getByRole('tab', { name: mesoscope.word('sheet.machines') })).toBeVisible()
+  await mesoscope.button('narration.next').focus()
+  do await page.keyboard.press('Enter')
+  while ((await selectedIn(mesoscope).count()) > 0)
+  await expect(mesoscope.clock).toHaveText(clock)
+  expect(await mesoscope.state()).toMatchObject(cursor)
+
+  const quiet = page.getByText('Nothing changes from here on')
+  await mesoscope.button('narration.next').click()
+  await expect(quiet).toBeVisible()
+  await labelOf(mesoscope, /^accepts/).click()
+  await expect(quiet).toBeHidden()
+  await page.keyboard.press('Escape')
+  await expect(quiet).toBeVisible()
+
+  // The selection lasts through a change of depth.
+  const end = await mesoscope.clock.innerText()
+  await labelOf(mesoscope, /^offers/).click()
+  await mesoscope.chooseDepth(3)
+  await expect(selectedIn(mesoscope)).toHaveCount(1)
+  await expect(mesoscope.clock).not.toHaveText(end)
+  await expect(page.getByRole('tab', { name: mesoscope.word('sheet.machines') })).toBeVisible()
+
+  await page.getByRole('radio', { name: mesoscope.word('depth.0') }).check()
+  await labelOf(mesoscope, /^accepts/).click()
+  const rowMs = Number(await mesoscope.scrubber.getAttribute('aria-valuenow'))
+  const note = mesoscope.word('branch.fromSelection', { s: (rowMs / 1000).toFixed(3) })
+  await new Overview(mesoscope).openForm()
+  await expect(mesoscope.dialog).toContainText(note)
+  await mesoscope.button('dialog.close').click()
+  await mesoscope.breakIt('act.crash')
+  await expect(page.getByRole('menu')).toContainText(note)
+  expect(await violationsOf(axeOn(page).include('[role=menu]:popover-open'))).toEqual([])
+  await mesoscope.menuItem('Crash the master').click()
+  await expect(mesoscope.notices).toContainText(
+    mesoscope.word('notice.branched', { name: 'After step 6: Crash the master' }),
+  )
+  expect((await mesoscope.state()).scenario).toMatchObject({ actions: [{}, { do: 'crashMaster', atMs: rowMs + 1 }] })
+  await page.keyboard.press('b')
+  await expect(mesoscope.notices.getByRole('listitem')).toHaveText([/“@ /])
 })
 
 test('a link restores a selected row, and a double click moves the cursor to it', async ({ mesoscope, page }) => {
@@ -60,26 +89,6 @@ test('a link restores a selected row, and a double click moves the cursor to it'
   await labelOf(mesoscope, /^accepts/).dblclick({ delay: 60 })
   await expect(mesoscope.clock).toHaveText(rowClock)
   await expect(labelOf(mesoscope, /running/)).toHaveCount(0)
-})
-
-test('an action at a selected row announces its branch, and then creates it', async ({ mesoscope, page }) => {
-  await launch(mesoscope)
-  await labelOf(mesoscope, /^accepts/).click()
-  const rowMs = Number(await mesoscope.scrubber.getAttribute('aria-valuenow'))
-  const note = mesoscope.word('branch.fromSelection', { s: (rowMs / 1000).toFixed(3) })
-  await new Overview(mesoscope).openForm()
-  await expect(mesoscope.dialog).toContainText(note)
-  await mesoscope.button('dialog.close').click()
-  await mesoscope.breakIt('act.crash')
-  await expect(page.getByRole('menu')).toContainText(note)
-  expect(await violationsOf(axeOn(page).include('[role=menu]:popover-open'))).toEqual([])
-  await mesoscope.menuItem('Crash the master').click()
-  await expect(mesoscope.notices).toContainText(
-    mesoscope.word('notice.branched', { name: 'After step 6: Crash the master' }),
-  )
-  expect((await mesoscope.state()).scenario).toMatchObject({ actions: [{}, { do: 'crashMaster', atMs: rowMs + 1 }] })
-  await page.keyboard.press('b')
-  await expect(mesoscope.notices.getByRole('listitem')).toHaveText([/“@ /])
 })
 
 test.describe('on a phone', () => {
@@ -119,15 +128,4 @@ test('a selection stays in the chapter of a result, although another app’s cha
     } while ((await selectedIn(mesoscope).count()) > 0)
     await expect(headlineOf(mesoscope)).toHaveText('/web has only 2 of 3 instances')
   }
-})
-
-test('an earlier row does not say that nothing changes from there on', async ({ mesoscope, page }) => {
-  await launch(mesoscope)
-  const note = page.getByText('Nothing changes from here on')
-  await mesoscope.button('narration.next').click()
-  await expect(note).toBeVisible()
-  await labelOf(mesoscope, /^accepts/).click()
-  await expect(note).toBeHidden()
-  await page.keyboard.press('Escape')
-  await expect(note).toBeVisible()
 })

@@ -40,11 +40,10 @@ test.describe('run until', () => {
 
   for (const lang of ['en', 'zh'] as const) {
     test(`a condition that is never met is reported, and the search can be continued, ${lang}${nightlyIf(lang === 'en')}`, async ({
-      browser,
+      page,
     }) => {
-      const context = await browser.newContext({ locale: lang === 'zh' ? 'zh-CN' : 'en-US', reducedMotion: 'reduce' })
-      const mesoscope = new Mesoscope(await context.newPage(), lang)
-      await mesoscope.open()
+      const mesoscope = new Mesoscope(page, lang)
+      await mesoscope.open(`#/s/first-app?v=1&lang=${lang}`)
       await mesoscope.page.keyboard.press('r')
       await mesoscope.dialog
         .getByRole('combobox', { name: mesoscope.word('until.what') })
@@ -53,7 +52,6 @@ test.describe('run until', () => {
       await expect(mesoscope.dialog).toContainText(mesoscope.word('until.ended', { s: '14.000' }))
       await mesoscope.button('until.further').click()
       await expect(mesoscope.dialog).toContainText(/7\d\.\d{3}/)
-      await context.close()
     })
   }
 })
