@@ -2,8 +2,10 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { DEMO } from '#features/lessons/content/lessons/demo.ts'
+import { THREE_REASONS } from '#features/lessons/content/lessons/three-reasons.ts'
+import { linkOfLesson } from '#store/links/writeLink.ts'
 import { expectAccessible } from '../pages/accessible.ts'
-import { withAnyValues } from '../pages/lesson.ts'
+import { LessonPage } from '../pages/lesson.ts'
 import type { Mesoscope } from '../pages/mesoscope.ts'
 import { expect, test } from '../test.ts'
 
@@ -181,8 +183,8 @@ test('hosts that are out of view are counted, a narrow dead host says so, and a 
 test.describe('on a phone, Flow has 45% of the height', () => {
   test.use({ viewport: { width: 390, height: 664 } })
 
-  async function expectRoom(page: Page): Promise<void> {
-    await expect(page.getByRole('option', { name: /^ping \d of 5/ }).last()).toBeInViewport()
+  async function expectRoom(page: Page, row = /^ping \d of 5/): Promise<void> {
+    await expect(page.getByRole('option', { name: row }).last()).toBeInViewport()
     expect((await page.locator('[data-flow]').boundingBox()).height).toBeGreaterThanOrEqual(0.45 * 664)
   }
 
@@ -202,17 +204,34 @@ test.describe('on a phone, Flow has 45% of the height', () => {
   })
 
   test('in the demo, with its answers, the pings and the outage’s figures', async ({ page }) => {
-    await page.goto('/?lesson=demo')
-    for (const { title } of DEMO.parts.slice(0, 4)) {
-      await expect(page.getByRole('heading', { name: withAnyValues(title.en) }).last()).toBeVisible()
-      await page.keyboard.press('PageDown')
-    }
+    await page.goto(`/${await linkOfLesson(DEMO, true)}&p=5`)
     const answers = page.locator('[data-question] button')
     await expect(answers.last()).toBeInViewport({ ratio: 0.99 })
     await expectRoom(page)
     await answers.first().click()
     await expect(page.getByText('pulling the image')).toBeInViewport({ ratio: 0.99 })
     await expectRoom(page)
+  })
+
+  test('at a goal, with its newest hint, and at an ending', async ({ mesoscope, page }) => {
+    const shown = new LessonPage(mesoscope, THREE_REASONS)
+    const part = THREE_REASONS.parts.findIndex(({ goal }) => goal)
+    await page.goto(`/${await linkOfLesson(THREE_REASONS, true)}&p=${part + 1}`)
+    await expect(shown.region.locator('[data-met=false]')).toBeInViewport({ ratio: 0.99 })
+    await expectRoom(page, /^declines/)
+    const help = shown.region.getByRole('button', { name: /^Hint|cause|solution$/ })
+    for (const piece of ['Hint 1', 'Hint 2', 'Root cause', 'Sample solution']) {
+      await expect(help).toBeInViewport({ ratio: 0.99 })
+      await help.click()
+      await expect(shown.region.locator('[data-help]', { hasText: piece })).toBeInViewport({ ratio: 0.95 })
+    }
+    await expectRoom(page, /^launch \/admin/)
+    await shown.mainButton.click()
+    await expect(shown.headline(part + 1)).toBeVisible()
+    await shown.mainButton.click()
+    for (const one of [shown.ending.getByText(THREE_REASONS.takeaways.at(-1).en), shown.mainButton])
+      await expect(one).toBeInViewport({ ratio: 0.99 })
+    await expectRoom(page, /^launch \/admin/)
   })
 })
 

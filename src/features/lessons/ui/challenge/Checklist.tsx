@@ -3,6 +3,7 @@ import { type Goal, type GoalItem, goalItems, type ItemVerdict, type Verdict } f
 import { type ReactNode, useState } from 'react'
 import { Icon } from '#ui/widgets/Icon.tsx'
 import { useWords } from '#ui/widgets/context.ts'
+import { useScrollIntoView } from '#ui/widgets/useScrollIntoView.ts'
 import styles from './challenge.module.css'
 import { findingText, itemText, ruleDetails } from './goalText.ts'
 
@@ -56,6 +57,7 @@ interface ChecklistProps {
 export function Checklist({ goal, verdict, isSolved }: ChecklistProps): ReactNode {
   const { t } = useWords('challenge')
   const [isOpen, setOpen] = useState(false)
+  const list = useScrollIntoView<HTMLUListElement>(isOpen)
   const lines = goalItems(goal).map((item, i) => ({
     item,
     isRule: i >= goal.conditions.length,
@@ -70,7 +72,7 @@ export function Checklist({ goal, verdict, isSolved }: ChecklistProps): ReactNod
           <Icon name={isOpen ? 'up' : 'down'} />
         </button>
       ) : null}
-      <ul className={styles.checklist} aria-label={t('goal.title')} aria-busy={verdict === null}>
+      <ul ref={list} className={styles.checklist} aria-label={t('goal.title')} aria-busy={verdict === null}>
         {lines.map((line, i) =>
           (isOpen && !isSolved) || !line.isRule || line.verdict?.met === false ? <Line key={i} {...line} /> : null,
         )}

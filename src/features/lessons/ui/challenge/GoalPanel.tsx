@@ -13,6 +13,7 @@ import { explainedGoal, isGoalSolved, unsolvedGoal } from '#store/session/lesson
 import { currentBranch } from '#store/session/session.ts'
 import { canUndoOrRedo } from '#store/session/undo.ts'
 import { type ReactNode, type Ref, useEffect, useRef, useState } from 'react'
+import { createPortal } from 'react-dom'
 import { Button, CommandButton } from '#ui/widgets/Button.tsx'
 import { Icon } from '#ui/widgets/Icon.tsx'
 import { useApp, useSession, useWords } from '#ui/widgets/context.ts'
@@ -178,8 +179,14 @@ function AttemptButtons(): ReactNode {
   )
 }
 
-/** `children`: the text of the lesson page that sets the goal. */
-export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly children: ReactNode }): ReactNode {
+interface GoalPanelProps extends GoalProps {
+  /** The text of the lesson page that sets the goal. */
+  readonly children: ReactNode
+  /** Where the button for help goes, if not among the goal's other buttons. */
+  readonly helpSlot: HTMLElement | null
+}
+
+export function GoalPanel({ lesson, goal, children, helpSlot }: GoalPanelProps): ReactNode {
   const { t } = useWords('challenge')
   const attempt = useAttempt(lesson, goal)
   const { verdict } = attempt
@@ -194,6 +201,8 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
   const help = useHelp(goal, isSolved || sample.goBack !== null, sample.open)
   const hasQuestion = lesson.parts.some((part) => part.goal === goal && part.question)
   const sampleStatus = sample.goBack && outcome === 'watched' ? t('goal.watchingSample') : null
+  const helpButton =
+    help.nextLabel && !verdict?.solved ? <Button onClick={help.revealNext}>{help.nextLabel}</Button> : null
   return (
     <div
       ref={panel}
@@ -222,7 +231,7 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
         {sample.goBack ? <Button onClick={sample.goBack}>{t('goal.backToOwn')}</Button> : null}
         {isSolved && goal.solution ? <Button onClick={sample.open}>{t('goal.watchSample')}</Button> : null}
         {isSolved || sample.goBack ? <SolvedButtons lesson={lesson} atMs={result.atMs ?? 0} /> : <AttemptButtons />}
-        {help.nextLabel && !verdict?.solved ? <Button onClick={help.revealNext}>{help.nextLabel}</Button> : null}
+        {helpSlot ? createPortal(helpButton, helpSlot) : helpButton}
       </div>
     </div>
   )
