@@ -1,6 +1,8 @@
 /** The figure in a scheduler's box: its dominant share while it competes, or else what serves during an upgrade. */
+import type { Words } from '#content/locales/words.ts'
 import type { Upgrade } from '#derive/flow/schedulers.ts'
 import { heldText, type SchedulerShare, shareText } from '#derive/flow/shares.ts'
+import { Phrases } from '#derive/text/phrases.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../widgets/context.ts'
 import { textWidth, truncate } from '../widgets/textWidth.ts'
@@ -16,9 +18,35 @@ interface FigureProps {
   readonly isNarrow: boolean
 }
 
+/**
+ * The two lines below a share's bar. Offers can make a resource dominant that the tasks hardly use, so it is named.
+ *
+ *     2 of 8 CPUs        2 of 8 CPUs         88% of disk
+ *     + 50% offered      + disk offered      only offered
+ */
+function detailsOf(words: Words, props: SchedulerShare & FigureProps): readonly [amount: string, offer: string] {
+  const { share, dominant, used, offered, weight, width } = props
+  const { resource } = dominant
+  const { t } = words.with('flow')
+  const name = new Phrases(words).tOrEmpty(`resource.${resource}`) || resource
+  const divisor = weight === 1 ? '' : ` ÷ ${words.number(weight)}`
+  const fitting = (text: string, shorter: string): string => (textWidth(text) <= width ? text : shorter)
+  if (used.held === 0 && offered > 0) {
+    // A size alone would not tell memory from disk, and the box is too narrow for both the size and the name.
+    const isSize = resource === 'mem' || resource === 'disk'
+    const amount = isSize
+      ? t('share.of', { share: shareText(words, share), resource: name })
+      : heldText(words, dominant)
+    return [fitting(amount + divisor, truncate(amount, width)), t('share.onlyOffered')]
+  }
+  const amount = fitting(heldText(words, used) + divisor, shareText(words, share - offered) + divisor)
+  const added = t('share.offered', { what: shareText(words, offered / weight) })
+  return [amount, resource === used.resource ? added : fitting(t('share.offered', { what: name }), added)]
+}
+
 /** The percentage and the bar are divided by the weight, as the allocator does before it compares them. */
 export function Share(props: SchedulerShare & FigureProps): ReactNode {
-  const { framework, share, used, offered, weight, turn, width, isLarge, isNarrow } = props
+  const { framework, share, offered, weight, turn, width, isLarge, isNarrow } = props
   const words = useWords('flow')
   const { t } = words
   const color = useOwnerColor()({ framework, app: null })
@@ -30,10 +58,7 @@ export function Share(props: SchedulerShare & FigureProps): ReactNode {
   const usedPx = pxOf(share - offered)
   const offeredPx = pxOf(share) - usedPx
   const percent = shareText(words, share / weight)
-  const divisor = weight === 1 ? '' : ` ÷ ${words.number(weight)}`
-  // An offer's dominant resource need not be the CPUs, so “0 of 12 CPUs” would make it seem so.
-  const amount = used.held === 0 && offered > 0 ? t('share.unused') : heldText(words, used) + divisor
-  const hasDetails = isLarge && !isNarrow
+  const [amount, offer] = isLarge && !isNarrow ? detailsOf(words, props) : []
   const label = turn === 'lowest' && isLarge ? t(isNarrow ? 'share.lowest.short' : 'share.lowest') : t('share')
   return (
     <span className={styles.figure} data-large={isLarge || undefined} style={{ color }}>
@@ -45,12 +70,8 @@ export function Share(props: SchedulerShare & FigureProps): ReactNode {
         <rect x={insetPx} y={1} width={usedPx} height={height} rx={3} data-used />
         {offeredPx >= 1 ? <Hatched x={insetPx + usedPx} y={1} width={offeredPx} height={height} /> : null}
       </svg>
-      {hasDetails ? (
-        <small>{textWidth(amount) <= width ? amount : shareText(words, share - offered) + divisor}</small>
-      ) : null}
-      {hasDetails && offeredPx >= 1 ? (
-        <small>{t('share.offered', { share: shareText(words, offered / weight) })}</small>
-      ) : null}
+      {amount ? <small>{amount}</small> : null}
+      {offer && offeredPx >= 1 ? <small>{offer}</small> : null}
     </span>
   )
 }

@@ -115,12 +115,28 @@ describe('a scheduler', () => {
     expect(textOf('marathon')).toContain('/web × 1 waiting')
   })
 
-  it('says how much of its share is only offered, and not that it uses disk', async () => {
+  it('says that its share is only offered, and of which resource', async () => {
     const batch = { id: 'batch', kind: 'hoarder', role: 'batch', startAtMs: 15_000 }
     await boxesOf([submit(7000, { instances: 2 }), submit(20_000, { id: '/api' })], { batch })
     expect(textOf('marathon')).toMatch(/25% share2 of 8 CPUs\/api waiting/)
-    expect(textOf('batch')).toMatch(/100% sharenothing in use\+ 100% offered/)
+    expect(textOf('batch')).toMatch(/100% share100% of diskonly offered/)
     expect(document.querySelectorAll('[data-offered-to=batch]')).toHaveLength(2)
+  })
+
+  it('names the offered resource if its tasks mostly use another', async () => {
+    const tasks = [{ id: 'train', count: 1, cpus: 1, mem: 256, runMs: 100_000 }]
+    const agents = [{ id: 'agent', resources: 'cpus:8;mem:8192;disk:1000;ports:[31000-32000]' }]
+    await boxesOf(
+      [
+        submit(7000, { instances: 3 }),
+        { atMs: 7000, do: 'submitTasks', framework: 'batch', tasks },
+        submit(10_000, { id: '/api', cpus: 9 }),
+        { atMs: 20_000, do: 'submitTasks', framework: 'batch', tasks: [{ ...tasks[0], id: 'huge', cpus: 9 }] },
+        { atMs: 20_500, do: 'loseNext', from: 'batch', to: 'master', name: 'DECLINE' },
+      ],
+      { scenario: { agents } },
+    )
+    expect(textOf('batch')).toMatch(/1 of 8 CPUs\+ disk offered/)
   })
 
   it('divides its share by its weight, and is marked when it wins', async () => {
