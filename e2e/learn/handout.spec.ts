@@ -154,7 +154,7 @@ test('the handout of a run does not break its page inside a loop', async ({ meso
     const holder = document.body.appendChild(document.createElement('div'))
     holder.innerHTML = decodeURIComponent(svg.querySelector('image').href.baseVal.replace(/^[^,]*,/, ''))
     // The last offer is the first row of the loop that ends the figure.
-    const offer = [...holder.querySelectorAll('text')].findLast((text) => /^offers\s3\sagents/.test(text.textContent))
+    const offer = [...holder.querySelectorAll('text')].findLast((text) => /^sends\s3\soffers/.test(text.textContent))
     const origin = holder.firstElementChild.getBoundingClientRect().top
     return { breakY: svg.viewBox.baseVal.y, offerY: offer.getBoundingClientRect().top - origin }
   })

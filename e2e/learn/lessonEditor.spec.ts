@@ -34,7 +34,7 @@ async function writeLesson(mesoscope: Mesoscope): Promise<LessonEditor> {
   await editor.tab('tab.run').click()
   await overview.example('plain')
   const { record } = await mesoscope.state()
-  await overview.rows.filter({ has: page.getByText(/^offers/) }).click()
+  await overview.rows.filter({ has: page.getByText(/^sends/) }).click()
   await editor.addPart(PART_TEXTS[1])
   // Later rows stay in the diagram.
   await expect(overview.rows.filter({ has: page.getByText(/^accepts/) })).toHaveCount(1)
@@ -108,7 +108,7 @@ test('a trainer writes a lesson, and its link plays in a fresh browser', async (
   await expect(subject).toHaveAttribute('data-agent', 'agent-2')
   await lesson.next()
   await expect(lesson.player).toContainText(PART_TEXTS[1])
-  await expect(subject.first().getByText(/^offers/)).toBeVisible()
+  await expect(subject.first().getByText(/^sends/)).toBeVisible()
   await expect(subject.last()).toHaveAttribute('data-agent', 'agent-1')
   await lesson.next()
   await expect(subject).toHaveAttribute('data-task', /web/)

@@ -25,7 +25,7 @@ test('Next keeps the focus from a selected row to the result, and an action at a
   page,
 }) => {
   const { cursor, clock } = await launch(mesoscope)
-  await labelOf(mesoscope, /^offers/).click()
+  await labelOf(mesoscope, /^sends/).click()
   await expect(mesoscope.clock).not.toHaveText(clock)
   await expect(page.getByRole('tab', { name: mesoscope.word('sheet.machines') })).toBeVisible()
   await mesoscope.button('narration.next').focus()
@@ -44,7 +44,7 @@ test('Next keeps the focus from a selected row to the result, and an action at a
 
   // The selection lasts through a change of depth.
   const end = await mesoscope.clock.innerText()
-  await labelOf(mesoscope, /^offers/).click()
+  await labelOf(mesoscope, /^sends/).click()
   await mesoscope.chooseDepth(3)
   await expect(selectedIn(mesoscope)).toHaveCount(1)
   await expect(mesoscope.clock).not.toHaveText(end)
@@ -85,7 +85,7 @@ test('a link restores a selected row, and a double click moves the cursor to it'
   await expect(mesoscope.clock).toHaveText(clock)
 
   // The offer's card closes at the first click, which moves the rows below it.
-  await labelOf(mesoscope, /^offers/).click()
+  await labelOf(mesoscope, /^sends/).click()
   await labelOf(mesoscope, /^accepts/).dblclick({ delay: 60 })
   await expect(mesoscope.clock).toHaveText(rowClock)
   await expect(labelOf(mesoscope, /running/)).toHaveCount(0)
@@ -120,7 +120,7 @@ test('a selection stays in the chapter of a result, although another app’s cha
   const openChapter = page.locator('[data-diagram]').getByRole('button', { name: /loses 1 instance/, expanded: true })
   for (const depth of [0, 1] as const) {
     if (depth !== 0) await mesoscope.chooseDepth(depth)
-    await labelOf(mesoscope, /^offers|^ResourceOffers/).click()
+    await labelOf(mesoscope, /^sends|^ResourceOffers/).click()
     await expect(headlineOf(mesoscope)).toContainText('offers 3 agents')
     do {
       await expect(openChapter).toContainText('/web')

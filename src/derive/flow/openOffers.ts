@@ -2,7 +2,7 @@
  * The offers that the hosts' boxes show. They follow the rows, because rows share stops and hops take time, so that the
  * master's own list would often be ahead of the picture:
  *
- *     offers 2 agents     both hosts are hatched
+ *     sends 2 offers      both hosts are hatched
  *     declines agent-1    agent-1 is free again; agent-2 stays hatched, although its ACCEPT has arrived too
  *     accepts agent-2     the CPUs of the new task are reserved for it, and the rest is free
  *     launch /web         its block takes their place

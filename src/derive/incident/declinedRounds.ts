@@ -1,9 +1,9 @@
 /**
  * Finds the rounds of offers that were declined between two launches. One of them stands for all:
  *
- *     offers 3 agents, declines them             ( 5 rounds of offers declined     Show all ▸ )
- *     offers b-4, declines it               →    offers 8 agents
- *     offers 8 agents, declines them, 3 times    declines 8 offers: unmet constraint
+ *     sends 3 offers, declines them              ( 5 rounds of offers declined     Show all ▸ )
+ *     offers b-4, declines it               →    sends 8 offers
+ *     sends 8 offers, declines them, 3 times     declines 8 offers: unmet constraint
  */
 import { greatest, max, sum } from 'd3'
 import { labelledPause } from '../diagram/rows.ts'

@@ -122,7 +122,7 @@ describe('with a second app on two agents', () => {
     const drawing = drawn(momentOfResult(runWith({}), { atMs: 20_000 }))
     expect(textsOf(drawing).slice(1)).toEqual([
       'run /api × 2',
-      'offers 3 agents',
+      'sends 3 offers',
       'accepts agent-1 and agent-2',
       'declines agent-3: not needed',
       'launch /api × 2',

@@ -2,7 +2,7 @@
  * Reduces each wave of a rolling upgrade to its launch and its kills:
  *
  *     offer, accept, launch, … running
- *     offers 6 agents, declines them      →   ( launch new /api on node-5 )
+ *     sends 6 offers, declines them       →   ( launch new /api on node-5 )
  *     5 s until the health check passes
  *     new /api passes its health check        health check passed, then kill old /api
  *     kill old /api

@@ -10,7 +10,7 @@ it('a launch is drawn with short labels, and keeps the whole ones', () => {
     [
       'run /web × 3',
       'asks for offers',
-      'offers 3 agents',
+      'sends 3 offers',
       'accepts agent-1',
       'declines 2 offers: not needed',
       'launch /web × 3',
@@ -51,7 +51,7 @@ const rowsOfKind = (run, chapter, kind) => run.body(chapter).rows.filter(({ even
 
 it('draws the offer that a new framework holds', () => {
   const run = read('held-offers')
-  expect(run.body(run.of('analytics')[0]).rows.map(drawn)).toEqual(['analytics subscribes', 'offers 3 agents'])
+  expect(run.body(run.of('analytics')[0]).rows.map(drawn)).toEqual(['analytics subscribes', 'sends 3 offers'])
 })
 
 it('explains a missed ping with the master’s own settings', () => {

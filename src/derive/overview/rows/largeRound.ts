@@ -2,6 +2,7 @@
 import { firstGrantIndex } from '../../drf/order.ts'
 import { unique } from '#base/collections.ts'
 import type { OfferRound } from '../scan/offers.ts'
+import { drawnOfferLabel } from './offerRows.ts'
 import { type RowContext, type RowTexts, rowTexts } from './rowTexts.ts'
 import { activeOrderEntries, firstOrderOf } from './shares.ts'
 
@@ -20,7 +21,8 @@ export function largeRoundRow(context: RowContext<'offer' | 'accept' | 'decline'
     agents: phrases.agentOrCount(agents),
     tasks: phrases.t('tasks', { count: tasks.length }),
   }
-  const texts = { ...rowTexts(phrases, `round.${kind}`, params), agents }
+  const drawn = kind === 'offer' && { drawnLabel: drawnOfferLabel(phrases, agents) }
+  const texts = { ...rowTexts(phrases, `round.${kind}`, params), ...drawn, agents }
   const allocation = chapter.firstOrdinal
   const order = kind === 'offer' && firstOrderOf(context, allocation)
   if (!order) return texts

@@ -8,6 +8,7 @@
  *
  * Text keys begin with their place: `row.` is the label, and `tell.` a sentence of the caption that explains the row.
  */
+import { unique } from '#base/collections.ts'
 import { naturalOrder } from '#base/naturalOrder.ts'
 import { firstGrantIndex, type GrantOrder } from '../../drf/order.ts'
 import { orderForGrant } from '../../drf/skips.ts'
@@ -16,7 +17,7 @@ import { explainOrder } from '../../text/orderText.ts'
 import type { TraceMoment } from '../../trace/moment.ts'
 import { quotasAt } from '../../why/quota.ts'
 import { allocatorRefusals } from '../../why/refusals.ts'
-import type { OptionalTexts } from '../../text/phrases.ts'
+import type { OptionalTexts, Phrases } from '../../text/phrases.ts'
 import type { OfferRound, OfferSummary } from '../scan/offers.ts'
 import { rescindRow } from './clusterRows.ts'
 import { declineRow } from './declines.ts'
@@ -96,8 +97,14 @@ function describeOffers(context: RowContext, framework: string, offers: Offers, 
   const explanation = phrases.t(chapter.workload ? 'tell.offer' : 'tell.firstOffer')
   const drf = chapter.origin === 'start' && phrases.t('tell.offer.drf')
   const texts = rowTexts(phrases, 'offer', params, [...notes, explanation, drf])
-  const drawnLabel = phrases.t('short.offer', { agents: phrases.agentOrCount(agents) })
+  const drawnLabel = drawnOfferLabel(phrases, agents)
   return { ...texts, agents, drawnLabel, label: cpusPerAgentLabel(context, offers) ?? texts.label }
+}
+
+/** Several offers are counted, as in Flow: “offers 3 agents” reads like “offers to 3 agents”. */
+export function drawnOfferLabel(phrases: Phrases, agents: readonly string[]): string {
+  if (unique(agents).length > 1) return phrases.t('short.offer.several', { count: agents.length })
+  return phrases.t('short.offer', { agents: phrases.agents(agents) })
 }
 
 const sortByAgent = (offers: Offers): Offers => offers.toSorted((a, b) => naturalOrder(a.agent, b.agent))
