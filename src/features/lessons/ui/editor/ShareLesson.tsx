@@ -3,15 +3,12 @@ import { partTextFormatter } from '#features/lessons/derive/placeholders.ts'
 import { openPart } from '#features/lessons/store/authoring/editorRun.ts'
 import { lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
 import { playableLesson } from '#features/lessons/store/authoring/lessonEdits.ts'
-import { findLessonFailure, type LessonFailure } from '#features/lessons/store/authoring/lessonCheck.ts'
-import { MAX_SEARCHED_RECORDS } from '#features/lessons/store/learning/lessonSearch.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { withoutNotes } from '#model/lesson/notes.ts'
-import { lessonDocuments, redactLesson } from '#store/links/lessonSecrets.ts'
+import { lessonDocuments } from '#store/links/lessonSecrets.ts'
 import { isPrivate } from '#store/links/privacy.ts'
 import { linkOfLesson } from '#store/links/writeLink.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
-import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
 import { type ReactNode, useCallback, useEffect, useEffectEvent, useMemo, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { Link } from '#ui/panels/share/dialog/Link.tsx'
@@ -23,7 +20,6 @@ import { Button, CommandButton } from '#ui/widgets/Button.tsx'
 import { DialogFrame } from '#ui/widgets/DialogFrame.tsx'
 import { CheckField } from '#ui/widgets/CheckField.tsx'
 import { useApp, useSession } from '#ui/widgets/context.ts'
-import { useKeyedState } from '#ui/widgets/useKeyedState.ts'
 import { useResolved } from '#ui/widgets/useResolved.ts'
 import { branchKey } from '#store/persistence/unsavedWork.ts'
 import { WEB_PAGE_LIMITS } from '#model/link/types.ts'
@@ -32,6 +28,7 @@ import { usePictures } from '../handout/usePictures.tsx'
 import { lessonFileName, saveDraftAsFile } from './lessonFiles.ts'
 import { findDraftProblems } from './problems.ts'
 import { useEditorWords } from './useEditor.ts'
+import { useLessonFailure } from './useLessonFailure.ts'
 
 type Format = 'svg' | 'png'
 
@@ -83,23 +80,6 @@ function PictureButtons(props: Pick<SaveProps, 'lesson' | 'includesSecrets'>): R
   )
 }
 
-/** Why no learner can finish the lesson, or null. Undefined until the check has ended. */
-function useLessonFailure(lesson: Lesson): LessonFailure | null | undefined {
-  const app = useApp()
-  const [failure, setFailure] = useKeyedState<LessonFailure | null>(lesson)
-  useEffect(() => {
-    const runs = new OffscreenRuns(app.makeWorker)
-    const check = findLessonFailure(app, lesson, (document) => runs.run(document, MAX_SEARCHED_RECORDS))
-    let isWanted = true
-    void check.then((found) => isWanted && setFailure(found)).finally(() => runs.stop())
-    return () => {
-      isWanted = false
-      runs.stop()
-    }
-  }, [app, lesson, setFailure])
-  return failure
-}
-
 /** A lesson with a problem gets no link, but its author can still keep it as a file. */
 function ProblemDialog({
   text,
@@ -141,11 +121,7 @@ function ShareDialog({ lesson, work }: { readonly lesson: Lesson } & Pick<WebPag
   const shared = useMemo(() => (includesNotes ? lesson : withoutNotes(lesson)), [lesson, includesNotes])
   const createFragment = useCallback(() => linkOfLesson(shared, includesSecrets), [shared, includesSecrets])
   const link = useResolved(createFragment)
-  const received = useMemo(
-    () => (includesSecrets ? lesson : redactLesson(lesson, []).lesson),
-    [lesson, includesSecrets],
-  )
-  const failure = useLessonFailure(received)
+  const failure = useLessonFailure(lesson, includesSecrets)
   const fragment = failure === null ? link : undefined
   const hasNotes = lesson.parts.some(({ notes }) => notes)
   const webPage: WebPage = {

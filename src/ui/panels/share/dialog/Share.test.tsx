@@ -1,7 +1,10 @@
 // @vitest-environment happy-dom
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { editLesson } from '#features/lessons/store/authoring/editorOpening.ts'
+import { playLessonFile } from '#features/lessons/store/lessonLink.ts'
 import type { Part } from '#model/lesson/document.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import { simulate } from '#sim/simulate.ts'
 import { closeDialog, openDialog } from '#store/session/openPanels.ts'
 import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
 import { act, screen, waitFor } from '@testing-library/react'
@@ -44,6 +47,24 @@ it('says what an unfinished lesson lacks, instead of making its link', { tags: '
   await shareWhileEditing([{ text: 'Look here.', question: { text: '' } }])
   expect((await screen.findByRole('alert')).textContent).toContain('Fix this before you preview or share')
   expect(screen.queryByRole('textbox')).toBeNull()
+})
+
+it('warns if a playing lesson cannot be finished without its original values', { tags: 'long' }, async () => {
+  const run = vi
+    .spyOn(OffscreenRuns.prototype, 'run')
+    .mockImplementation(async (document) => simulate(parseScenario({ ...document, untilMs: 5000 }).value, {}).trace)
+  onTestFinished(() => run.mockRestore())
+  const { app, user, work } = await renderInApp(<Dialogs />)
+  // The pattern waits for a text that the simulator makes from a replaced key.
+  const actions = [{ atMs: 3000, do: 'submitApp', framework: 'marathon', app: { id: '/a', env: { PIN: 5 } } }]
+  const parts = [{ text: 'Look.', moment: { type: 'sent', where: { 'body.body.details.*.path': '/env/PIN' } } }]
+  const lesson = { version: 1, kind: 'lesson', title: 'Mine', scenario: { ...FIRST_APP, actions }, parts }
+  await act(() => playLessonFile(app, JSON.stringify(lesson), 'mine.json'))
+  act(work)
+  act(() => openDialog(app.panels, 'share'))
+  expect((await screen.findByRole('alert')).textContent).toContain('never reaches part 1')
+  await user.click(screen.getByRole('checkbox', { name: 'Include the original values' }))
+  expect(screen.queryByRole('alert')).toBeNull()
 })
 
 it('withholds the exports if a secret arrives while it is open, as in a live cluster', { tags: 'long' }, async () => {
