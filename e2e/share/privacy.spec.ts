@@ -118,40 +118,97 @@ for (const view of ['overview', 'flow'])
     await expect(page.locator('[data-caption]')).toContainText(KEY)
   })
 
-test('Share leaves Flow and the state machines where they are scrolled to', async ({ mesoscope, page }) => {
-  await page.setViewportSize({ width: 1366, height: 650 })
-  const actions = [2000, 6000, 10_000].map((atMs) => ({ ...submit({ [KEY]: 'x' }), atMs }))
-  const apps = actions.map((action, n) => ({ ...action, app: { ...action.app, id: `/db${n}`, portDefinitions: [] } }))
-  const link = await encodeLink({ document: { ...FIRST_APP, actions: apps } }, deflate)
-  const screen = () =>
-    page.evaluate(() => ({
-      text: [...document.querySelectorAll('[data-flow], [data-caption], [data-machines], [data-timeline]')]
-        .map((one) => one.textContent)
-        .join(),
-      sheet: document.querySelector('[data-flow] .moving')?.getAttribute('transform'),
-      scrolled: [...document.querySelectorAll('aside *, main *')].map((one) => one.scrollTop).filter(Boolean),
-    }))
-  const expectSameAroundShare = async (): Promise<void> => {
-    const before = await screen()
-    await mesoscope.button('top.share').click()
-    await expect(mesoscope.dialog.getByRole('img', { name: mesoscope.word('share.preview') })).toBeVisible()
-    expect(await screen()).toEqual(before)
-    await page.keyboard.press('Escape')
-    await expect(mesoscope.dialog).toHaveCount(0)
-    expect(await screen()).toEqual(before)
-  }
-  await page.goto(`/${link.value}&view=flow&at=9999&t=15000`)
-  await expect(page.locator('[data-caption]')).toContainText('/db2')
-  await page.locator('[data-flow]').getByRole('listbox').hover()
-  await page.mouse.wheel(0, -400)
-  await expect(page.locator('[data-flow] [data-not-exported]').first()).toBeVisible()
-  await expectSameAroundShare()
+/** Opens and closes Share, and compares each frame meanwhile with the last one before. Returns the preview's SVG. */
+async function expectStillBehindShare(mesoscope: Mesoscope): Promise<string> {
+  const { page, dialog } = mesoscope
+  const frames = await page.evaluateHandle(() => {
+    const regions = 'main, [data-caption] > [aria-live]:not([data-offscreen] *), [data-right-column]'
+    const seen = new Set<string>()
+    let hasOpened = false
+    const record = (): void => {
+      hasOpened ||= document.querySelector('[role=dialog]') !== null
+      if (!hasOpened) seen.clear()
+      const texts = [...document.querySelectorAll(regions)].map((one) => one.textContent)
+      const scrolled = [...document.querySelectorAll(`:is(${regions}) *`)].map((one) => one.scrollTop).filter(Boolean)
+      const sheet = document.querySelector('[data-flow] .moving')?.getAttribute('transform')
+      seen.add(JSON.stringify({ scrolled, sheet, texts }))
+      requestAnimationFrame(record)
+    }
+    record()
+    return seen
+  })
+  await mesoscope.button('top.share').click()
+  const picture = await dialog.getByRole('img', { name: mesoscope.word('share.preview') }).getAttribute('src')
+  await page.keyboard.press('Escape')
+  await expect(dialog).toHaveCount(0)
+  const [first, ...others] = await frames.evaluate((seen) => [...seen])
+  expect(others[0] ?? first).toBe(first)
+  expect(picture).not.toContain(MARKER)
+  return decodeURIComponent(picture)
+}
 
-  await page.goto(`/${link.value}&view=overview&at=9999&t=15000&panel=all-machines`)
-  await page.locator('[data-machines]').hover()
-  await page.mouse.wheel(0, 5000)
-  await expect.poll(async () => (await screen()).scrolled).not.toEqual([])
-  await expectSameAroundShare()
+async function openRun(mesoscope: Mesoscope, parts, query: string, atMs = 15_000): Promise<void> {
+  await mesoscope.page.goto(`/${(await encodeLink(parts, deflate)).value}&at=9999&t=${atMs}&${query}`)
+  // Share postpones notices, such as the one about this link's event.
+  await mesoscope.notices.getByRole('button', { name: mesoscope.word('notice.dismiss') }).click()
+}
+
+test.describe('Share changes nothing on the screen', () => {
+  test.use({ viewport: { width: 1366, height: 650 } })
+  const apps = [2000, 6000, 10_000].map((atMs, n) => {
+    const action = submit({ [KEY]: 'x' })
+    return { ...action, atMs, app: { ...action.app, id: `/db${n}`, portDefinitions: [] } }
+  })
+  const refused = { ...submit({ [KEY]: 5 }), atMs: 12_000 }
+  const document = { ...FIRST_APP, actions: [...apps, refused] }
+  const shorter = { ...FIRST_APP, actions: [apps[0], refused] }
+
+  test('in Flow, where it is scrolled back', async ({ mesoscope, page }) => {
+    await openRun(mesoscope, { document }, 'view=flow')
+    await expect(page.locator('[data-caption]')).toContainText(KEY)
+    await page.locator('[data-flow]').getByRole('listbox').hover()
+    await page.mouse.wheel(0, -400)
+    await expect(page.locator('[data-flow] [data-not-exported]').first()).toBeVisible()
+    expect(await expectStillBehindShare(mesoscope)).toContain('redacted-')
+  })
+
+  test('in the state machines, where they are scrolled down', async ({ mesoscope, page }) => {
+    await openRun(mesoscope, { document }, 'view=overview&panel=all-machines')
+    await expect(page.locator('[data-caption]')).toContainText(KEY)
+    const machines = page.locator('[data-machines]')
+    await machines.hover()
+    await page.mouse.wheel(0, 5000)
+    const isScrolled = (board: Element) => [board, ...board.querySelectorAll('*')].some((one) => one.scrollTop > 0)
+    await expect.poll(() => machines.evaluate(isScrolled)).toBe(true)
+    expect(await expectStillBehindShare(mesoscope)).toContain('redacted-')
+  })
+
+  test('in the Overview, at a row of an earlier chapter', async ({ mesoscope, page }) => {
+    await openRun(mesoscope, { document: shorter }, 'view=overview')
+    await page.locator('[data-chapter] > button').filter({ hasText: '/db0' }).first().click()
+    await page.locator('main [data-row]').nth(1).click({ force: true })
+    await expect(page.locator('[data-caption]')).toContainText('between steps')
+    await expectStillBehindShare(mesoscope)
+  })
+
+  test('in the inspector, at the end of a long command', async ({ mesoscope, page }) => {
+    const action = submit({})
+    const actions = [{ ...action, app: { ...action.app, cmd: `run ${`${MARKER} `.repeat(200)}` } }]
+    await openRun(mesoscope, { document: { ...FIRST_APP, actions } }, 'view=sequence&depth=2', 2003)
+    await page.locator('main [data-row]').first().click({ force: true })
+    await page.getByText('All fields and the source').click()
+    const column = page.locator('[data-right-column]')
+    await expect(column).toContainText(MARKER)
+    await column.locator('*').evaluateAll((all) => all.forEach((one) => (one.scrollTop = one.scrollHeight)))
+    await expectStillBehindShare(mesoscope)
+  })
+
+  test('in a comparison, at a chosen difference', async ({ mesoscope, page }) => {
+    const compared = { document: shorter, names: [null, 'Fewer'] }
+    await openRun(mesoscope, { document, compared }, 'view=sequence')
+    await page.getByRole('button', { name: TEXTS.en.compare.previous }).click()
+    await expectStillBehindShare(mesoscope)
+  })
 })
 
 test('the picture and the handout of a comparison omit a replaced key', async ({ mesoscope, page }) => {

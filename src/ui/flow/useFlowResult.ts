@@ -89,11 +89,12 @@ export function useFlowResult(cursor: TraceMoment, sheet: FlowSheet, ordinal: nu
   const topic = [branch, epoch, words.lang, hidesCauses, change.ordinal, knownMs, isPlaying || position].join()
   const last = kept.current
   // Share swaps in the redacted trace, and its picture must not have a text of the original.
-  const isSameTopic = kept.topic === topic && (!last || last.now.trace === now.trace)
+  const isSameTrace = !last || last.now.trace === now.trace
+  const isSameTopic = kept.topic === topic && isSameTrace
   const isStale =
     !isSameTopic || (last ? isOutdated(last, now, sheet, kept.renewal !== String(seconds)) : kept.renewal !== position)
   const request = isStale && `${topic} ${position} ${seconds}`
-  const isDeferred = useDeferredValue(request) !== request && isPlaying && kept.branch === branch
+  const isDeferred = useDeferredValue(request) !== request && isPlaying && kept.branch === branch && isSameTrace
   if (!isStale || isDeferred) return { change, ...kept }
 
   const result = dueResultAt(now, hidesCauses ? { ...words, hidesCauses } : words, change, isPlaying)

@@ -12,6 +12,7 @@ import { OffscreenRenderer } from './OffscreenRenderer.tsx'
 import { figuresOfPage } from './pageFigures.ts'
 import type { Picture } from './picture.ts'
 import { showsChart, slideOfPage, titleOfSlide } from './slide.ts'
+import { readPageAs } from './useExportedApp.ts'
 
 /** The Overview's labels are short, and a narrower picture has larger text on a slide. */
 const OVERVIEW_PX = 760
@@ -21,7 +22,8 @@ export type PagePicture = Picture & { readonly title: string }
 
 /** The caller must render `renderer`, or `draw` never ends. */
 export function usePagePicture() {
-  const { store, panels } = useApp()
+  const app = useApp()
+  const { store, panels } = app
   const words = useWords()
   const { t } = useWords('share')
   const [drawing, setDrawing] = useState({ count: 0, renderer: null as ReactNode })
@@ -52,10 +54,11 @@ export function usePagePicture() {
       return drawOffscreen(map, '', annotationsOf(session))
     }
     const { lesson } = panels.getState()
-    if (!shownFigure() || lesson || showsChart()) {
-      const slide = slideOfPage(t('share.credit'), lesson ? {} : annotationsOf(session))
-      return slide && { ...slide, title: lesson ? '' : titleOfSlide() }
-    }
+    if (!shownFigure() || lesson || showsChart())
+      return readPageAs(app, () => {
+        const slide = slideOfPage(t('share.credit'), lesson ? {} : annotationsOf(session))
+        return slide && { ...slide, title: lesson ? '' : titleOfSlide() }
+      })
     const { compared, runs, title, note, setup } = figuresOfPage(session, words)
     const figures = runs.map(({ figure }) => (
       <FigureLayout

@@ -1,7 +1,7 @@
 /** Short messages at the edge of the page, such as a new branch or a refused edit. Screen readers announce them. */
 import { translatedError } from '#content/locales/errorText.ts'
 import type { Notice } from '#store/session/session.ts'
-import { type ReactNode, useEffect, useMemo, useRef } from 'react'
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { Button, IconButton } from '../widgets/Button.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
@@ -63,8 +63,9 @@ export function Notices(): ReactNode {
   const { store } = useApp()
   const hasFooter = useSession(({ view }) => view.figure !== 'overview')
   const isSharing = useOpenPanels(({ dialog }) => dialog?.name === 'share' || dialog?.name === 'shareLesson')
+  const [pageStore] = useState(store) // An export replaces `store` for a moment.
   // Earlier notices would cover the link, so they wait until its dialog closes.
-  const postponed = useMemo(() => (isSharing ? store.getState().notices : []), [store, isSharing])
+  const postponed = useMemo(() => (isSharing ? pageStore.getState().notices : []), [pageStore, isSharing])
   const hasDialog = useOpenPanels(({ dialog }) => dialog !== null)
   // The offer of another run would cover the dialog's buttons.
   const isPostponed = (notice: Notice): boolean =>

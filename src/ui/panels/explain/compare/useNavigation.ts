@@ -37,7 +37,7 @@ export function useNavigation(comparison: Comparison) {
   const differences = comparison.differences.list
   const cursor = useSession((session) => session.cursor)
   const [lastChoice, setChoice] = useState(() => choiceOfSelection(comparison, store.getState()))
-  const choice = lastChoice?.comparison === comparison && lastChoice.cursor === cursor ? lastChoice : null
+  const choice = lastChoice?.cursor === cursor ? choiceIn(comparison, lastChoice) : null
   const { at: comparedUntilMs } = comparison.runs.left
   const isAtEnd = cursor.at >= comparedUntilMs
   const defaultView = isAtEnd ? viewAtEnd : viewAtCursor
@@ -71,6 +71,15 @@ export function useNavigation(comparison: Comparison) {
   }, [])
   const openChapter = (pair: ChapterPair): void => setChoice({ comparison, cursor, pair, difference: null })
   return { comparison, incidents, openChapterIds, marked, isChosen, goTo, step, openChapter }
+}
+
+/** An export computes the same comparison anew, so a choice is found again by its position. */
+function choiceIn(comparison: Comparison, choice: Choice): Choice | null {
+  const { key, pairs, differences } = choice.comparison
+  const pair = comparison.pairs[pairs.indexOf(choice.pair)]
+  if (key !== comparison.key || !pair) return null
+  const difference = choice.difference && comparison.differences.list[differences.list.indexOf(choice.difference)]
+  return { ...choice, comparison, pair, difference: difference ?? null }
 }
 
 /** A link has the row that its sender selected, but not the pair that they opened for it. */

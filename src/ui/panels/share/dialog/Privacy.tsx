@@ -73,7 +73,7 @@ export function Privacy({ redacted, includesSecrets, setIncludesSecrets }: Retur
   )
 }
 
-/** Stands in for the exports until the redacted run is drawn. */
+/** Stands in for the exports until the redacted run is ready. */
 export function ExportStatus({ hasFailed }: { readonly hasFailed: boolean }): ReactNode {
   const { t } = useWords('privacy')
   return <output>{t(hasFailed ? 'exportFailed' : 'preparing')}</output>
