@@ -24,15 +24,15 @@ async function slowDown(page: Page): Promise<void> {
 }
 
 /** Delays all files that the page loads, except those served by a service worker. */
-export async function delayFiles(context: BrowserContext, ms = LATE_MS): Promise<void> {
+async function delayFiles(context: BrowserContext): Promise<void> {
   await context.route('**/*', async (route) => {
-    await new Promise((resolve) => setTimeout(resolve, ms))
+    await new Promise((resolve) => setTimeout(resolve, LATE_MS))
     await route.fallback().catch(() => undefined)
   })
 }
 
 /** Delays the messages of a page's workers. They keep their order, with a pause between two messages. */
-export async function delayAnswers(context: BrowserContext, delayMs = LATE_MS): Promise<void> {
+async function delayAnswers(context: BrowserContext): Promise<void> {
   await context.addInitScript((ms) => {
     const { set } = Object.getOwnPropertyDescriptor(Worker.prototype, 'onmessage') ?? {}
     // A message goes to the handler that is set when it arrives, as it does without a delay.
@@ -51,7 +51,7 @@ export async function delayAnswers(context: BrowserContext, delayMs = LATE_MS): 
         set?.call(this, later)
       },
     })
-  }, delayMs)
+  }, LATE_MS)
 }
 
 /** Slows down every page that the browser opens from now on, including those in contexts created by a test. */

@@ -129,23 +129,6 @@ test('opening a clue does not move the time of the fix', async ({ mesoscope, pag
   await expect.poll(cardHeight, 'the card leaves room for the result').toBeLessThan(PHONE.height * 0.43)
 })
 
-test('a workaround is explained, and can be compared with the sample solution', async ({ mesoscope, page }) => {
-  const card = await open(mesoscope, 'dead-node')
-  const status = card.getByRole('status')
-  await page
-    .getByRole('button', { name: /Something happens/ })
-    .first()
-    .click()
-  await page.locator('[data-app="/web"] [aria-haspopup=menu]').click()
-  await mesoscope.menuItem(/^Restart/).click()
-  await expect(status).toHaveText(mesoscope.word('goal.solved'))
-  await expect(card).toContainText(/Restart \/web at 40.*only a workaround.*Sample solution.*Trade-off/s)
-  await card.getByRole('button', { name: mesoscope.word('goal.watchSample') }).click()
-  await expect(status).toHaveText(mesoscope.word('goal.watchingSample'))
-  await card.getByRole('button', { name: mesoscope.word('goal.backToOwn') }).click()
-  await expect(status).toHaveText(mesoscope.word('goal.solved'))
-})
-
 test('an embedded challenge can be started again after it was closed', async ({ mesoscope, page }) => {
   const card = await open(mesoscope, 'wrong-role&embed=1')
   await card.getByRole('button', { name: mesoscope.word('lesson.close') }).click()
@@ -188,11 +171,4 @@ test('a duplicate task is killed from the menu of its job, after an attempt that
   await menu.click()
   await mesoscope.menuItem('Kill task j1').click()
   await expect(status).toHaveText(mesoscope.word('goal.solved'))
-})
-
-test('Why? does not give away the fix in a warning', async ({ mesoscope, page }) => {
-  await open(mesoscope, 'port-10000')
-  await page.getByRole('button', { name: /^Why/ }).first().click()
-  await expect(mesoscope.dialog).toContainText('Suggested fixes are hidden')
-  await expect(mesoscope.dialog).not.toContainText('remove "requirePorts"')
 })

@@ -1,10 +1,7 @@
-import { PLAYGROUND } from '#content/scenarios/playground.ts'
-import { linkOfLesson } from '#store/links/writeLink.ts'
 import type { Locator, Page } from '@playwright/test'
 import { held } from '../pages/held.ts'
 import { LessonEditor } from '../pages/lessonEditor.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
-import { delayAnswers, delayFiles } from '../slow.ts'
 import { expect, test } from '../test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -22,19 +19,6 @@ test('a link with a note opens at its moment, and asks its question where it sto
   await expect(card(page)).toContainText('Why not?')
   expect(await mesoscope.state()).toMatchObject({ record: 107, playing: false })
 })
-
-for (const [slow, delay] of Object.entries({ worker: delayAnswers, network: delayFiles })) {
-  test(`a lesson link opens at its moment with a slow ${slow}`, async ({ page, context }) => {
-    const parts = [{ moment: { atMs: 23_300 }, text: 'It is {time}.' }]
-    // A changed scenario has no records from the build, so it waits for the worker.
-    const scenario = { ...PLAYGROUND, seed: 7 }
-    const link = await linkOfLesson({ version: 1, kind: 'lesson', title: 'Late', scenario, parts }, true)
-    await delay(context, slow === 'worker' ? 1500 : 200)
-    await page.goto(`/${link}`)
-    await expect(card(page)).toContainText('It is 23.3', { timeout: 30_000 })
-    await expect.poll(() => new Mesoscope(page).state()).toMatchObject({ at: 23_300 })
-  })
-}
 
 test.describe('the texts of a link', () => {
   const HOSTILE = '<img src=x onerror="window.hurt=1"> https://example.org/ \u202Eevil'

@@ -21,16 +21,6 @@ async function demoAt(mesoscope: Mesoscope, part: number, search = '') {
 test.describe('with reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-  test('the address of a part shows its newest row, also after an outage', async ({ mesoscope, page, context }) => {
-    await demoAt(mesoscope, 5)
-    await expect(page).toHaveURL(/t=127000/)
-    const other = new Mesoscope(await context.newPage())
-    await other.page.goto(page.url())
-    await expect(new LessonPage(other, DEMO).headline(5)).toBeVisible()
-    await expect(other.page.locator('[data-flow] [data-records]').last()).toBeVisible()
-    await expect(other.page.getByText('Back to the newest message')).toHaveCount(0)
-  })
-
   for (const [lang, viewport, isPresented] of [
     ['en', LAPTOP, false],
     ['en', LAPTOP, true],
@@ -73,7 +63,11 @@ test.describe('with reduced motion', () => {
       })
     })
 
-  test('the picture does what the main button does, and a row explains itself', async ({ mesoscope, page }) => {
+  test('the picture does what the main button does, and a row explains itself', async ({
+    mesoscope,
+    page,
+    context,
+  }) => {
     const shown = await demoAt(mesoscope, 3)
     await expect(page.locator('[data-head=agent-2]')).toHaveAttribute('data-subject')
     await expect(page.locator('[data-kind=accept]')).toHaveAttribute('data-earlier')
@@ -92,6 +86,14 @@ test.describe('with reduced motion', () => {
     await expect(shown.headline(5)).toBeVisible()
     await expect(shown.region.locator('[data-verdict=right]')).toBeVisible()
     expect((await mesoscope.state()).scenario.actions).toEqual(DEMO.scenario.actions)
+
+    // The address of a part shows its newest row, also after an outage.
+    await expect(page).toHaveURL(/t=127000/)
+    const other = new Mesoscope(await context.newPage())
+    await other.page.goto(page.url())
+    await expect(new LessonPage(other, DEMO).headline(5)).toBeVisible()
+    await expect(other.page.locator('[data-flow] [data-records]').last()).toBeVisible()
+    await expect(other.page.getByText('Back to the newest message')).toHaveCount(0)
   })
 
   test('a text is shown only beside the run and the moment that it describes', async ({ mesoscope, page }) => {
@@ -121,7 +123,8 @@ test.describe('with reduced motion', () => {
   })
 
   test('ends with the cluster at the end of the story, also after What if', async ({ mesoscope, page }) => {
-    const shown = await demoAt(mesoscope, DEMO.parts.length - 1)
+    const shown = new LessonPage(mesoscope, DEMO)
+    await shown.openAt(DEMO.parts.length - 1)
     const { at } = await mesoscope.state()
     await shown.mainButton.click()
     await shown.ending.getByRole('button', { name: /^What if/ }).click()

@@ -1,4 +1,5 @@
 import { TEXTS } from '#content/locales/allLanguages.ts'
+import { DRAINING } from '#features/lessons/content/lessons/draining.ts'
 import { SAYING_NO } from '#features/lessons/content/lessons/saying-no.ts'
 import { nightlyIf } from '../nightly.ts'
 import { LessonPage } from '../pages/lesson.ts'
@@ -22,7 +23,7 @@ for (const lang of ['en', 'zh'] as const) {
   test.describe(`the handout, ${lang}${nightlyIf(lang === 'zh')}`, () => {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US', colorScheme: lang === 'zh' ? 'dark' : 'light' })
 
-    test('is opened from the menu of the lesson, shows each part in its own view, and prints on A4 and Letter', async ({
+    test('is opened from the menu of the lesson, shows each part in its own view, prints on A4 and Letter, and fits a phone', async ({
       page,
     }) => {
       test.setTimeout(120_000)
@@ -62,41 +63,27 @@ for (const lang of ['en', 'zh'] as const) {
         // Several pages prove that the page's layout does not cut the paper off.
         expect(paper.match(/\/Type ?\/Page\b/g)?.length ?? 0, format).toBeGreaterThan(3)
       }
+      await page.setViewportSize(PHONE)
+      await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
       await handout.getByRole('button', { name: TEXTS[lang].handout.close, exact: true }).click()
       await expect(lesson.headline(0)).toBeVisible()
     })
   })
 }
 
-test('a handout is available in the list for a lesson that is not open', async ({ mesoscope }) => {
+test('the list has the handout of a lesson that is not open, with the result that a part shows', async ({
+  mesoscope,
+}) => {
   await mesoscope.open()
   await mesoscope.button('top.learn').click()
-  const name = `${TEXTS.en.lessons.handout}: ${SAYING_NO.title.en}`
+  const name = `${TEXTS.en.lessons.handout}: ${DRAINING.title.en}`
   await mesoscope.dialog.getByRole('button', { name, exact: true }).click()
-  await expect(mesoscope.dialog.getByRole('heading', { name: withValues(SAYING_NO.parts[0].title.en) })).toBeVisible()
-  await mesoscope.page.keyboard.press('Escape')
-  await expect(mesoscope.dialog).toHaveCount(0)
-})
-
-test.describe('on a phone', () => {
-  test.use({ viewport: PHONE })
-
-  test('the handout is as wide as the window', async ({ mesoscope, page }) => {
-    await mesoscope.open('', `?lesson=${SAYING_NO.id}`)
-    const region = page.getByRole('region', { name: mesoscope.word('lesson.title'), exact: true })
-    await region.getByRole('button', { name: TEXTS.en.lessons.menu, exact: true }).click()
-    await mesoscope.menuItem(mesoscope.word('command.handout')).click()
-    await expect(page.getByRole('button', { name: TEXTS.en.handout.print })).toBeEnabled({ timeout: 60_000 })
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
-  })
-})
-
-test('the handout has the result that a part shows', async ({ mesoscope }) => {
-  await mesoscope.open('', '?lesson=draining')
-  await mesoscope.run('command.handout')
+  await expect(mesoscope.dialog.getByRole('heading', { name: withValues(DRAINING.parts[0].title.en) })).toBeVisible()
   await expect(mesoscope.dialog.getByRole('article')).toContainText(/\/shop was down for [\d.]+\ss: /, {
     timeout: 45_000,
   })
+  await mesoscope.page.keyboard.press('Escape')
+  await expect(mesoscope.dialog).toHaveCount(0)
 })
 
 test('the handout of the lesson on upgrades has at most five pages, and no event numbers', async ({

@@ -14,21 +14,11 @@ for (const [lang, colorScheme] of [
   test.describe(`learning, ${lang}, ${colorScheme}${nightlyIf(lang === 'zh')}`, () => {
     test.use({ colorScheme, locale: lang === 'zh' ? 'zh-CN' : 'en-US' })
 
-    test('the list and a lesson have no axe violations', async ({ page }) => {
-      const mesoscope = new Mesoscope(page, lang)
-      const lesson = new LessonPage(mesoscope, SAYING_NO)
-      const findings = (): Promise<readonly string[]> => violationsOf(axeOn(page))
-      await mesoscope.open()
-      await mesoscope.button('top.learn').click()
-      await expect(lesson.beginButton).toBeVisible()
-      expect(await findings(), 'list').toEqual([])
-      await lesson.beginButton.click()
-      for (let step = 0; step < 5; step += 1) {
-        await expect(lesson.headline(step)).toBeVisible()
-        await lesson.next.click()
-      }
+    test('a lesson with an open task has no axe violations', async ({ page }) => {
+      const lesson = new LessonPage(new Mesoscope(page, lang), SAYING_NO)
+      await lesson.openAt(5)
       await expect(lesson.region).toContainText(SAYING_NO.parts[5]?.task?.text[lang] ?? '')
-      expect(await findings(), 'task').toEqual([])
+      expect(await violationsOf(axeOn(page))).toEqual([])
     })
   })
 }

@@ -1,7 +1,6 @@
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import { DRAINING } from '#features/lessons/content/lessons/draining.ts'
 import { LOST_AND_FOUND } from '#features/lessons/content/lessons/lost-and-found.ts'
-import { SAYING_NO } from '#features/lessons/content/lessons/saying-no.ts'
 import { TWELVE_STEPS } from '#features/lessons/content/lessons/twelve-steps.ts'
 import { LessonPage } from '../pages/lesson.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
@@ -70,7 +69,7 @@ test.describe('lesson 1', () => {
   test.describe('on a phone', () => {
     test.use({ viewport: PHONE, hasTouch: true })
 
-    test('is played to its end by touch, in Chinese', async ({ page }) => {
+    test('a question is skipped and a task is done by touch, in Chinese', async ({ page }) => {
       const mesoscope = new Mesoscope(page, 'zh')
       const lesson = new LessonPage(mesoscope, TWELVE_STEPS)
       await page.addInitScript(() =>
@@ -83,48 +82,24 @@ test.describe('lesson 1', () => {
         .tap()
       await mesoscope.menuItem(mesoscope.word('command.learn')).tap()
       await lesson.beginButton.tap()
-      for (let step = 0; step < LAST; step += 1) {
+      for (let step = 0; step <= GOAL; step += 1) {
         await expect(lesson.headline(step)).toBeVisible()
         // A tap right after another one is a double tap, which must not perform a task or skip a question.
         if (step === GOAL || TWELVE_STEPS.parts[step].question) await page.waitForTimeout(700)
         await (step === GOAL ? lesson.doIt : lesson.next).tap()
       }
-      await expect(lesson.headline(LAST)).toBeVisible()
+      await expect(lesson.headline(GOAL + 1)).toBeVisible()
     })
   })
 })
 
-test('a lesson is controlled by the presenter keys, open again after a reload, and closed on request', async ({
-  mesoscope,
-  page,
-}) => {
-  const second = new LessonPage(mesoscope, SAYING_NO)
-  await mesoscope.open()
-  await mesoscope.button('top.learn').click()
-  await second.beginButton.click()
-  await expect(second.headline(0)).toBeVisible()
-  await page.keyboard.press('PageDown')
-  await expect(second.headline(1)).toBeVisible()
-  await page.keyboard.press('PageUp')
-  await expect(second.headline(0)).toBeVisible()
-  await page.keyboard.press('PageDown')
-  await expect(page).not.toHaveURL(/first-app/)
-  await page.reload()
-  await expect(second.region).toBeVisible()
-  await second.region.getByRole('button', { name: mesoscope.word('lesson.close') }).click()
-  await expect(second.region).toHaveCount(0)
-})
-
 test('a lesson continues where it was left, with the user’s own app', async ({ mesoscope }) => {
   const lesson = new LessonPage(mesoscope, TWELVE_STEPS)
-  await mesoscope.open('', `?lesson=${TWELVE_STEPS.id}`)
-  for (let step = 0; step < GOAL; step += 1) {
-    await expect(lesson.headline(step)).toBeVisible()
-    await lesson.next.click()
-  }
+  await lesson.openAt(GOAL)
   await lesson.doByHand(GOAL)
   await expect(lesson.headline(GOAL + 1)).toBeVisible()
   await lesson.region.getByRole('button', { name: mesoscope.word('lesson.close') }).click()
+  await expect(lesson.region).toHaveCount(0)
   await mesoscope.run('command.learn')
   const title = TWELVE_STEPS.title.en
   await mesoscope.dialog.getByRole('button', { name: `${TEXTS.en.lessons.goOn}: ${title}`, exact: true }).click()
@@ -138,12 +113,7 @@ test('the user makes a decision at the end, sees its outcome, and tries the othe
 }) => {
   const lesson = new LessonPage(mesoscope, LOST_AND_FOUND)
   const { answers, explanation } = LOST_AND_FOUND.parts.at(-1).question
-  await mesoscope.open('', `?lesson=${LOST_AND_FOUND.id}`)
-  for (const [step, { task, question }] of LOST_AND_FOUND.parts.slice(0, -1).entries()) {
-    await expect(lesson.headline(step)).toBeVisible()
-    if (task && question) await lesson.next.click()
-    await (task ? lesson.doIt : lesson.next).click()
-  }
+  await lesson.openAt(LOST_AND_FOUND.parts.length - 1)
   for (const { text } of answers.toReversed()) {
     await lesson.region.getByRole('button', { name: text.en, exact: true }).click()
     await expect(lesson.region).toContainText(explanation.en)

@@ -1,5 +1,5 @@
 import { TEXTS } from '#content/locales/allLanguages.ts'
-import { SAYING_NO } from '#features/lessons/content/lessons/saying-no.ts'
+import { LOST_AND_FOUND } from '#features/lessons/content/lessons/lost-and-found.ts'
 import { nightlyIf } from '../nightly.ts'
 import { axeOn, violationsOf } from '../pages/axe.ts'
 import { LessonEditor } from '../pages/lessonEditor.ts'
@@ -201,35 +201,6 @@ for (const lang of ['en', 'zh'] as const) {
   })
 }
 
-test('a trainer’s lesson keeps a guess through a reload, and has larger text when presented', async ({
-  mesoscope,
-  page,
-}) => {
-  const editor = await twoParts(mesoscope)
-  await editor.parts.first().click()
-  await editor.button('question.add').click()
-  await editor.field('question').fill('Will it run?')
-  await editor.field('answer', 1).fill('Yes')
-  await editor.field('answer', 2).fill('No')
-  await editor.region.getByLabel(editor.word('answer.correct', { n: 1 })).check()
-  await editor.region.getByLabel(editor.word('question.predicts')).check()
-  await editor.button('share').click()
-  const { hash } = new URL(await editor.link())
-
-  const student = new Mesoscope(await page.context().newPage())
-  const lesson = new LessonEditor(student)
-  await student.page.goto(`/${hash}`)
-  await lesson.player.getByRole('button', { name: 'No', exact: true }).click()
-  const guess = lesson.player.locator('[data-mark=guess]')
-  await expect(guess).toContainText('No')
-  await student.page.reload()
-  await expect(guess).toContainText('No')
-  await lesson.next()
-  await expect(lesson.player.locator('[data-verdict]')).toHaveAttribute('data-verdict', 'wrong')
-  await student.run('command.present')
-  await expect(lesson.player.getByText('Second', { exact: true })).toHaveCSS('font-size', '19px')
-})
-
 test('a lesson is presented, embedded, saved as a file, and found in the Learn list', async ({ mesoscope, page }) => {
   const editor = await twoParts(mesoscope)
   await editor.field('title').fill('Mine')
@@ -243,7 +214,7 @@ test('a lesson is presented, embedded, saved as a file, and found in the Learn l
   await expect(slide).toContainText(MARKUP)
   await expect.poll(async () => (await mesoscope.state()).record).toBe(120)
   await page.keyboard.press('PageDown')
-  await expect(slide).toContainText('Second')
+  await expect(slide.getByText('Second', { exact: true })).toHaveCSS('font-size', '19px')
   await page.keyboard.press('Escape')
   await expect(editor.parts).toHaveCount(2)
 
@@ -272,37 +243,12 @@ test('a lesson is presented, embedded, saved as a file, and found in the Learn l
   await expect(editor.player).toContainText(MARKUP)
 })
 
-test('a damaged link, a damaged file and an incomplete draft get clear errors', async ({ mesoscope, page }) => {
-  const editor = await twoParts(mesoscope)
-  await editor.button('question.add').click()
-  await editor.button('share').click()
-  await expect(editor.region.getByRole('alert')).toContainText(editor.word('problem.question', { n: 2 }))
-  await editor.field('question').fill('Why?')
-  await editor.button('share').click()
-  const { hash } = new URL(await editor.link())
-  await page.keyboard.press('Escape')
-
-  await editor.button('menu').click()
-  const choosing = page.waitForEvent('filechooser')
-  await mesoscope.menuItem(editor.word('openFile')).click()
-  const parts = Array.from({ length: 51 }, () => ({ text: 'One' }))
-  const buffer = Buffer.from(
-    JSON.stringify({ version: 1, kind: 'lesson', title: 'Long', scenario: 'first-app', parts }),
-  )
-  await (await choosing).setFiles({ name: 'long.json', mimeType: 'application/json', buffer })
-  await expect(mesoscope.notices).toContainText(/The lesson long\.json has errors.*\/parts.*50/)
-
-  await page.goto('about:blank')
-  await page.goto(`/${hash.slice(0, -20)}`)
-  await expect(mesoscope.notices).toContainText(mesoscope.word('notice.link.lessonDamaged'))
-})
-
-test('a built-in lesson opens in the editor, also at a part after its tasks', async ({ mesoscope }) => {
+test('a built-in lesson is edited after its tasks, and is not shared once a task is removed', async ({ mesoscope }) => {
   const editor = new LessonEditor(mesoscope)
-  await mesoscope.page.goto(`/?lesson=${SAYING_NO.id}`)
+  await mesoscope.page.goto(`/?lesson=${LOST_AND_FOUND.id}`)
   await editor.player.getByRole('button', { name: TEXTS.en.lessons.menu }).click()
   await mesoscope.menuItem(mesoscope.word('command.editLesson')).click()
-  await expect(editor.parts).toHaveCount(SAYING_NO.parts.length)
+  await expect(editor.parts).toHaveCount(LOST_AND_FOUND.parts.length)
   const { record } = await mesoscope.state()
   await editor.parts.last().click()
   await expect(editor.region.locator('[data-open] time')).toBeVisible({ timeout: 60_000 })
@@ -311,13 +257,8 @@ test('a built-in lesson opens in the editor, also at a part after its tasks', as
   await editor.field('part.text').fill('My own ending')
   await editor.button('preview').click()
   await expect(editor.player).toContainText('My own ending')
-})
+  await editor.button('back').click()
 
-test('a lesson is not shared if a removed task leaves a part unreachable', async ({ mesoscope, page }) => {
-  const editor = new LessonEditor(mesoscope)
-  await page.goto('/?lesson=lost-and-found')
-  await editor.player.getByRole('button', { name: TEXTS.en.lessons.menu }).click()
-  await mesoscope.menuItem(mesoscope.word('command.editLesson')).click()
   await editor.parts.nth(1).click()
   await editor.button('task.remove').click()
   await editor.button('share').click()
@@ -360,19 +301,6 @@ test('a click picks a track, a bar or a state, and the handout prints the chart'
     'src',
     /marker-end.*data-subject/,
   )
-})
-
-test('the twelve steps are added at once, each with its headline', async ({ mesoscope }) => {
-  const editor = new LessonEditor(mesoscope)
-  await mesoscope.open('#/s/first-app?v=1')
-  await expect.poll(async () => (await mesoscope.state()).records).toBeGreaterThan(300)
-  await editor.open()
-  await editor.button('menu').click()
-  await mesoscope.menuItem(editor.word('addSteps', { count: 12 })).click()
-  await expect(editor.parts).toHaveCount(12)
-  for (const n of [1, 6, 12] as const)
-    await expect(editor.parts.nth(n - 1)).toContainText(mesoscope.word(`step.${n}.headline`))
-  expect((await mesoscope.state()).record).toBe(-1)
 })
 
 test.describe('on a phone', () => {

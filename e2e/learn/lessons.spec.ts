@@ -152,15 +152,14 @@ test('each part of an incident has all its subjects in view', async ({ mesoscope
   await page.setViewportSize(LAPTOP)
   await mesoscope.open()
   const card = page.getByRole('region', { name: mesoscope.word('lesson.title'), exact: true })
-  for (const { id, title, parts } of INCIDENT_LESSONS) {
-    await mesoscope.run('command.gallery')
-    await mesoscope.dialog.getByRole('button', { name: title.en }).click()
+  for (const { id, parts } of INCIDENT_LESSONS) {
+    await page.evaluate((link) => window.mesoscope.load(link), `?lesson=${id}`)
     for (const [n, part] of parts.entries()) {
       if (n > 0) await page.keyboard.press('PageDown')
       await expect(card.getByText(withAnyValues(part.text.en))).toBeInViewport()
       await expectSubjects(page, part, `${id}, part ${n + 1} in the player`)
     }
-    await mesoscope.run('command.present')
+    await page.locator('[data-command=present]').click()
     await expect(page.locator('[data-presenting] aside').getByRole('region').first()).toBeVisible()
     for (let n = parts.length - 1; n >= 0; n -= 1) {
       await expect(card.getByText(withAnyValues(parts[n].text.en))).toBeInViewport()
@@ -195,11 +194,7 @@ test('step 10 marks only the agent, the master and their arrow, and its card poi
   page,
 }) => {
   const shown = new LessonPage(mesoscope, lessons[0])
-  await mesoscope.open('', '?lesson=twelve-steps')
-  for (let n = 0; n < 10; n += 1) {
-    await expect(shown.headline(n)).toBeVisible()
-    await (shown.lesson.parts[n].task ? shown.doIt : shown.next).click()
-  }
+  await shown.openAt(10)
   const hop = page.locator('[data-row][data-subject] .hop:not(.mutedHop)')
   await expect(hop).toHaveText(['10'])
   await expect(page.locator('[data-head][data-active]')).toHaveText([/^Master/, /^Agents/])

@@ -1,5 +1,3 @@
-import { FIRST_APP } from '#content/scenarios/first-app.ts'
-import { linkOfLesson } from '#store/links/writeLink.ts'
 import { LessonEditor } from '../pages/lessonEditor.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { Overview } from '../pages/overview.ts'
@@ -107,6 +105,11 @@ test('a lesson of four parts about a power failure needs no repair, and its link
   await expectPart(1, [/the host dies/])
   await expect(student.page.getByText(/was down|marked unreachable/)).toHaveCount(0)
   await lesson.player.getByRole('button', { name: 'A second', exact: true }).click()
+  const guess = lesson.player.locator('[data-mark=guess]')
+  await expect(guess).toContainText('A second')
+  await expect(student.page).toHaveURL(/&p=2&l=/)
+  await student.page.reload()
+  await expect(guess).toContainText('A second')
   await lesson.next()
   await expectPart(2, [/\/web.* unreachable/])
   await expect(lesson.player.locator('[data-verdict]')).toHaveAttribute('data-verdict', 'wrong')
@@ -123,16 +126,4 @@ test('a lesson of four parts about a power failure needs no repair, and its link
   await lesson.next()
   await expect(student.page.locator(`[data-task="${task}"][data-subject]`)).toBeInViewport()
   await context.close()
-})
-
-test('Next says that it skips a goal that is not reached', async ({ mesoscope, page }) => {
-  const goal = { conditions: [{ kind: 'drained', agent: 'agent-1' }] }
-  const parts = [{ text: 'Drain it.', goal }, { text: 'Afterwards.' }]
-  const lesson = { version: 1, kind: 'lesson', title: 'Mine', scenario: FIRST_APP, parts }
-  await page.goto(`/${await linkOfLesson(lesson, true)}`)
-  const card = page.getByRole('region', { name: mesoscope.word('lesson.title'), exact: true })
-  await expect(card.getByRole('status')).toHaveText(mesoscope.word('goal.open'))
-  await card.getByRole('button', { name: 'Next', exact: true }).click()
-  await expect(card).toContainText('Afterwards.')
-  await expect(page.getByText(mesoscope.word('notice.goalSkipped')).first()).toBeVisible()
 })

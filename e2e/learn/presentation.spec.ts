@@ -36,21 +36,6 @@ function notes(mesoscope: Mesoscope, page: Page = mesoscope.page) {
   return page.getByRole('region', { name: mesoscope.word('lesson.notes'), exact: true })
 }
 
-test('a zoom of the timeline can be ended while presenting', async ({ mesoscope, page }) => {
-  await mesoscope.open('#/s/first-app?v=1&at=240')
-  await page.keyboard.press('Control+k')
-  await page.getByRole('dialog').getByRole('searchbox').fill('Present: full')
-  await page.keyboard.press('Enter')
-  await expect(bar(mesoscope)).toBeVisible()
-  await page.locator('[data-timeline]').getByRole('slider').first().hover()
-  await page.keyboard.down('Control')
-  await page.mouse.wheel(0, -600)
-  await page.keyboard.up('Control')
-  const wholeRun = page.getByRole('button', { name: 'Whole run' })
-  await wholeRun.click()
-  await expect(wholeRun).toBeHidden()
-})
-
 for (const lang of ['en', 'zh'] as const) {
   test.describe(`the presentation, ${lang}${nightlyIf(lang === 'zh')}`, () => {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US', colorScheme: lang === 'zh' ? 'dark' : 'light' })
@@ -88,20 +73,7 @@ for (const lang of ['en', 'zh'] as const) {
   })
 }
 
-test('B blanks the screen, and the next key press only shows it again', async ({ mesoscope, page }) => {
-  const lesson = new LessonPage(mesoscope, TWELVE_STEPS)
-  await present(mesoscope, lesson)
-  await page.keyboard.press('PageDown')
-  await expect(lesson.headline(1)).toBeVisible()
-  const blank = page.getByRole('status', { name: TEXTS.en.presentation.blanked })
-  await page.keyboard.press('b')
-  await expect(blank).toBeVisible()
-  await page.keyboard.press('PageDown')
-  await expect(blank).toHaveCount(0)
-  await expect(lesson.headline(1)).toBeVisible()
-})
-
-test('the closing page has the lesson’s short link as its QR code, and Home returns to part 1', async ({
+test('the closing page has the short link as its QR code, Home returns to part 1, and B blanks the screen', async ({
   mesoscope,
   page,
 }) => {
@@ -119,6 +91,14 @@ test('the closing page has the lesson’s short link as its QR code, and Home re
     .click()
   await page.keyboard.press('Home')
   await expect(lesson.headline(0)).toBeVisible()
+
+  // The next key press only shows the screen again.
+  const blank = page.getByRole('status', { name: TEXTS.en.presentation.blanked })
+  await page.keyboard.press('b')
+  await expect(blank).toBeVisible()
+  await page.keyboard.press('PageDown')
+  await expect(blank).toHaveCount(0)
+  await expect(lesson.headline(0)).toBeVisible()
 })
 
 test('End reaches the last part of a lesson with tasks, and Space in the notes window plays', async ({
@@ -132,7 +112,9 @@ test('End reaches the last part of a lesson with tasks, and Space in the notes w
   const other = await opened
   await expect(notes(mesoscope, other)).toBeVisible()
   await other.keyboard.press('Space')
-  await expect(lesson.headline(1)).toBeVisible({ timeout: 40_000 })
+  await expect.poll(() => mesoscope.state()).toMatchObject({ playing: true })
+  await page.keyboard.press('PageDown')
+  await expect(lesson.headline(1)).toBeVisible()
   await page.keyboard.press('End')
   await expect(lesson.headline(10)).toBeVisible()
   await expect(page.locator('[data-row][data-subject]').first()).toBeVisible()
@@ -207,7 +189,10 @@ test('text, lanes and buttons have the same size on the wall at every resolution
   for (const [k, before] of small.entries()) expect((large[k] ?? 0) / before).toBeCloseTo(1.5, 1)
 })
 
-test('a message is selected at its visible position, although the page is enlarged', async ({ mesoscope, page }) => {
+test('in the enlarged page a message is selected at its visible position, and a zoom of the timeline is ended', async ({
+  mesoscope,
+  page,
+}) => {
   await mesoscope.open('#/s/first-app?v=1&at=240')
   await mesoscope.run('command.present')
   await expect(bar(mesoscope)).toBeVisible()
@@ -219,6 +204,14 @@ test('a message is selected at its visible position, although the page is enlarg
   // In the middle of the row is a state, which would open its chart.
   await page.mouse.click((box?.x ?? 0) + (box?.width ?? 0) / 10, (box?.y ?? 0) + (box?.height ?? 0) / 2)
   await expect(offer).toHaveAttribute('aria-pressed', 'true')
+
+  await page.locator('[data-timeline]').getByRole('slider').first().hover()
+  await page.keyboard.down('Control')
+  await page.mouse.wheel(0, -600)
+  await page.keyboard.up('Control')
+  const wholeRun = page.getByRole('button', { name: 'Whole run' })
+  await wholeRun.click()
+  await expect(wholeRun).toBeHidden()
 })
 
 test('a run of your own is presented with large rows, its cluster and Try next', async ({ mesoscope, page }) => {
@@ -280,35 +273,32 @@ test('without a lesson, the twelve steps are presented, from the palette', async
   await expect(bar(mesoscope)).toHaveCount(0)
 })
 
-test.describe('in a run of your own', () => {
-  test.beforeEach(async ({ mesoscope }) => {
-    const overview = new Overview(mesoscope)
-    await overview.open()
-    await overview.example('plain')
-    await mesoscope.run('command.present')
-    await expect(bar(mesoscope)).toBeVisible()
-  })
+test('in a run of your own, the notes have the headline on the wall, and announce the next one', async ({
+  mesoscope,
+  page,
+}) => {
+  const overview = new Overview(mesoscope)
+  await overview.open()
+  await overview.example('plain')
+  await mesoscope.run('command.present')
+  await expect(bar(mesoscope)).toBeVisible()
+  // A closed dialog leaves the focus on no button, which Space would press.
+  await page.keyboard.press('ControlOrMeta+k')
+  await expect(page.getByRole('searchbox', { name: mesoscope.word('palette.label') })).toBeFocused()
+  await page.keyboard.press('Escape')
+  await expect(page.getByRole('complementary', { name: TEXTS.en.presentation.name })).toBeFocused()
 
-  test('a closed dialog leaves the focus on no button, which Space would press', async ({ mesoscope, page }) => {
-    await page.keyboard.press('ControlOrMeta+k')
-    await expect(page.getByRole('searchbox', { name: mesoscope.word('palette.label') })).toBeFocused()
-    await page.keyboard.press('Escape')
-    await expect(page.getByRole('complementary', { name: TEXTS.en.presentation.name })).toBeFocused()
-  })
-
-  test('the notes have the headline on the wall, and announce the next one', async ({ mesoscope, page }) => {
-    await page.keyboard.press('s')
-    const headline = notes(mesoscope).getByRole('heading')
-    await expect(headline).toContainText('/web is running')
-    await new Overview(mesoscope).experiment('Power off agent-1').click()
-    await expect(headline).toContainText('host')
-    for (const topic of [/ping/, /unreachable/]) {
-      const next = notes(mesoscope).getByText(/^Next: /)
-      await expect(next).toContainText(topic)
-      const announced = (await next.innerText()).replace('Next: ', '')
-      await page.keyboard.press('ArrowRight')
-      await expect(mesoscope.caption.getByRole('heading')).toHaveText(announced)
-      await expect(headline).toHaveText(announced)
-    }
-  })
+  await page.keyboard.press('s')
+  const headline = notes(mesoscope).getByRole('heading')
+  await expect(headline).toContainText('/web is running')
+  await overview.experiment('Power off agent-1').click()
+  await expect(headline).toContainText('host')
+  for (const topic of [/ping/, /unreachable/]) {
+    const next = notes(mesoscope).getByText(/^Next: /)
+    await expect(next).toContainText(topic)
+    const announced = (await next.innerText()).replace('Next: ', '')
+    await page.keyboard.press('ArrowRight')
+    await expect(mesoscope.caption.getByRole('heading')).toHaveText(announced)
+    await expect(headline).toHaveText(announced)
+  }
 })

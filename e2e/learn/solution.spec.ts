@@ -24,9 +24,10 @@ for (const [kind, change] of Object.entries(SOLUTIONS)) {
   ]
   const lesson = { version: 1, kind: 'lesson', title: 'Room', scenario, view: { figure: 'overview' }, parts } as Lesson
 
-  test(`the handout follows a solution that is ${kind}, and prints a headline once`, async ({ mesoscope, page }) => {
+  test(`the handout and Present follow a solution that is ${kind}`, async ({ mesoscope, page }) => {
+    const { player } = new LessonEditor(mesoscope)
     await mesoscope.open(await linkOfLesson(lesson, true))
-    await expect(new LessonEditor(mesoscope).player).toContainText('3 run.')
+    await expect(player).toContainText('3 run.')
     await mesoscope.run('command.handout')
     await expect(page.getByRole('button', { name: TEXTS.en.handout.print })).toBeEnabled({ timeout: 45_000 })
     const sections = mesoscope.dialog.getByRole('article').locator('section')
@@ -36,12 +37,9 @@ for (const [kind, change] of Object.entries(SOLUTIONS)) {
     await expect(sections.nth(1)).not.toContainText('/web is waiting')
     await mesoscope.dialog.getByRole('checkbox', { name: TEXTS.en.handout.answers }).check()
     await expect(sections.last()).toContainText(/Ask for less\..*2\.5 → 1/s)
-  })
+    await page.keyboard.press('Escape')
+    await expect(mesoscope.dialog).toHaveCount(0)
 
-  test(`Present follows a solution that is ${kind}`, async ({ mesoscope, page }) => {
-    const { player } = new LessonEditor(mesoscope)
-    await mesoscope.open(await linkOfLesson(lesson, true))
-    await expect(player).toContainText('3 run.')
     await mesoscope.run('command.present')
     await expect(page.locator('[data-presenting]')).toContainText('3 run.')
     for (let round = 0; round < 2; round += 1) {

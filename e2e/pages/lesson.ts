@@ -1,7 +1,9 @@
 /** Page object of a lesson, in the list and in the narration panel. */
 import { expect, type Locator } from '@playwright/test'
 import { TEXTS } from '#content/locales/allLanguages.ts'
+import { played } from '#features/lessons/content/lessons/runs.fixture.ts'
 import type { Lesson, LessonAction } from '#model/lesson/document.ts'
+import { linkOfLesson } from '#store/links/writeLink.ts'
 import { SECTIONS } from '#ui/panels/act/submit/appForm.ts'
 import type { Mesoscope } from './mesoscope.ts'
 
@@ -21,6 +23,16 @@ export class LessonPage {
   constructor(mesoscope: Mesoscope, lesson: Lesson) {
     this.mesoscope = mesoscope
     this.lesson = lesson
+  }
+
+  /** Opens a link to a part of a built-in lesson. */
+  async openAt(part: number): Promise<void> {
+    const linkOfCopy = await linkOfLesson(this.lesson, true)
+    await this.mesoscope.page.goto(`/${linkOfCopy.replace(/&l=[^&]*/, '')}&lesson=${this.lesson.id}&p=${part + 1}`)
+    const { stop } = (await played(this.lesson)).partPositions[part]
+    await expect(this.headline(part)).toBeVisible()
+    // The page shows the part while it is still doing the earlier tasks.
+    await expect.poll(() => this.mesoscope.state()).toMatchObject({ at: stop.at, playing: false })
   }
 
   get region(): Locator {

@@ -86,6 +86,11 @@ describe('a lesson in a link or a file', () => {
     expect(notices).toMatchObject([{ key: 'notice.link.lesson', details: [{ path: '/parts/0/text' }] }])
   })
 
+  it('is reported if its link is cut off', async () => {
+    const link = await linkOfLesson(lessonOf([{ text: 'One' }]), true)
+    expect((await opened(link.slice(0, -20))).notices).toMatchObject([{ key: 'notice.link.lessonDamaged' }])
+  })
+
   it('is shared without its speaker notes, which only the own address keeps', async () => {
     const parts = [{ text: 'Why?', notes: 'Because.' }]
     const panels = await opened(await linkOfLesson(lessonOf(parts), true))

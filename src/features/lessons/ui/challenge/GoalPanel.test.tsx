@@ -1,5 +1,7 @@
 // @vitest-environment happy-dom
+import { CHALLENGES } from '#features/lessons/content/gallery/lessons.ts'
 import { askJudge, fixAt, GOAL, GOAL_LESSON } from '#features/lessons/store/learning/goalLesson.fixture.ts'
+import { pressNext } from '#features/lessons/store/learning/lessonNext.ts'
 import { beginLesson } from '#features/lessons/store/learning/lessonOpening.ts'
 import { renderInApp } from '#ui/render.fixture.tsx'
 import { act, screen, waitFor } from '@testing-library/react'
@@ -13,10 +15,10 @@ const goal = {
   cause: '{app} is too big.',
   solution: { ...GOAL.solution, text: 'Shrink {app}.' },
 }
-const lesson = { ...GOAL_LESSON, parts: [{ moment: { atMs: 6000 }, goal }] }
+const ONE_GOAL = { ...GOAL_LESSON, parts: [{ moment: { atMs: 6000 }, goal }] }
 
-async function openGoal() {
-  const page = await renderInApp(<GoalPanel lesson={lesson} goal={goal} />)
+async function openGoal(lesson = ONE_GOAL) {
+  const page = await renderInApp(<GoalPanel lesson={lesson} goal={lesson.parts[0].goal} />)
   const { app, work, branch } = page
   vi.spyOn(app.workers, 'ask').mockImplementation(askJudge)
   const until = (check) => waitFor(() => (act(work), check()))
@@ -57,4 +59,26 @@ it('says what it counts, and drops the rules once the goal is solved', async () 
   await until(() => screen.getByText('Solved'))
   expect(screen.queryByRole('button', { name: '3 rules' })).toBeNull()
   expect(listedRules()).toEqual([])
+})
+
+it('says that Next has skipped a goal that is not reached', async () => {
+  const { app, until } = await openGoal({ ...ONE_GOAL, parts: [...ONE_GOAL.parts, { text: 'Afterwards.' }] })
+  app.intents.setSettings({ reducedMotion: true })
+  act(() => void pressNext(app))
+  await until(() => expect(app.panels.getState().part).toBe(1))
+  expect(app.store.getState().notices.map(({ key }) => key)).toContain('notice.goalSkipped')
+})
+
+it('explains a workaround, and lets the learner compare it with the sample solution', { tags: 'long' }, async () => {
+  const { app, user, until, add } = await openGoal(CHALLENGES.find(({ id }) => id === 'dead-node'))
+  app.intents.setSettings({ reducedMotion: true })
+  await until(() => expect(app.panels.getState().isSeekingPart).toBe(false))
+  add({ atMs: 40_001, do: 'restartApp', framework: 'marathon', app: '/web' })
+  await until(() => screen.getByText('Solved'))
+  await until(() => screen.getByText(/only a workaround/))
+  expect(document.body.textContent).toMatch(/Restart \/web at 40.*only a workaround.*Sample solution.*Trade-off/s)
+  await user.click(screen.getByRole('button', { name: 'Watch sample solution' }))
+  await until(() => screen.getByText('You are watching the sample solution'))
+  await user.click(screen.getByRole('button', { name: 'Back to your solution' }))
+  await until(() => screen.getByText('Solved'))
 })

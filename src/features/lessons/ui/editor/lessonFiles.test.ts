@@ -21,11 +21,15 @@ async function page() {
   return app
 }
 
-async function openedInEditor(text) {
-  const app = await page()
+async function choose(app, text) {
   const askForFiles = vi.spyOn(chooser, 'askForFiles').mockReturnValue()
   chooseLessonFile(app)
   await askForFiles.mock.lastCall[1](new File([text], 'draft.lesson.json'))
+}
+
+async function openedInEditor(text) {
+  const app = await page()
+  await choose(app, text)
   return lessonEditorStore(app).getState().draft?.lesson
 }
 
@@ -52,4 +56,16 @@ it.each([
   { ...withCondition({ kind: 'deployed', app: '' }), scenario: { version: 1 } },
 ])('the editor refuses a damaged file: %#', async (lesson) => {
   expect(await openedInEditor(JSON.stringify(lesson))).toBeUndefined()
+})
+
+it('names the file and its error', async () => {
+  const app = await page()
+  await choose(app, JSON.stringify({ ...GOAL_LESSON, parts: Array.from({ length: 51 }, () => ({ text: 'One' })) }))
+  expect(app.store.getState().notices).toMatchObject([
+    {
+      key: 'notice.import.lesson',
+      params: { name: 'draft.lesson.json' },
+      details: [{ path: '/parts', message: expect.stringContaining('50') }],
+    },
+  ])
 })

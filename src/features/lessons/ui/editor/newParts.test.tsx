@@ -5,10 +5,12 @@ import { editLesson } from '#features/lessons/store/authoring/editorOpening.ts'
 import { lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
 import { subjectsOf } from '#model/lesson/document.ts'
 import { openStateChart } from '#store/session/machineChoice.ts'
-import { act } from '@testing-library/react'
+import { waitForRecords } from '#store/session/waitForRecords.ts'
+import { act, fireEvent, screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { Machine } from '#ui/panels/inspect/machine/Machine.tsx'
 import { renderInApp } from '#ui/render.fixture.tsx'
+import { LessonEditor } from './LessonEditor.tsx'
 import { addPartHere } from './newParts.ts'
 
 const LANE = { kind: 'lane', id: 'agent-1' } as const
@@ -38,4 +40,19 @@ it('gives every new part a headline of its own, also before the first event', as
     .getState()
     .draft.lesson.parts.map(({ title }) => title)
   expect(titles).toEqual(['Before the run starts', 'Before the run starts (2)', 'Before the run starts (3)'])
+})
+
+it('adds the twelve steps at once, each with its headline', { tags: 'long' }, async () => {
+  const { app, work } = await renderInApp(<LessonEditor>{null}</LessonEditor>)
+  await act(() => editLesson(app, { version: 1, kind: 'lesson', title: '', scenario: FIRST_APP, parts: [] }, {}))
+  await act(() => Promise.all([waitForRecords(app.opener.writer, { ordinal: 300 }), work()]))
+  // happy-dom has no popovers, so the test sends the browser's event.
+  const menu = (await screen.findByRole('button', { name: 'More lesson actions' })).nextElementSibling
+  menu.hidePopover = () => undefined
+  fireEvent(menu, Object.assign(new Event('beforetoggle'), { newState: 'open' }))
+  fireEvent.click(await screen.findByText('Add the 12 steps of the launch'))
+  const parts = [...document.querySelectorAll('[data-part]')].map((part) => part.textContent)
+  expect(parts).toHaveLength(12)
+  for (const n of [1, 6, 12] as const) expect(parts[n - 1]).toContain(WORDS.t(`step.${n}.headline`))
+  expect(app.store.getState().cursor.ordinal).toBe(-1)
 })

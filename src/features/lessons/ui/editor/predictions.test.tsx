@@ -49,6 +49,17 @@ it('writes a prediction and an ending into a valid lesson', { tags: 'long' }, as
   expect(written()).toEqual(lessonWith(QUESTION))
 })
 
+it('does not share a question without a text, and names its part', async () => {
+  const { app } = await renderInApp(<LessonEditor>{null}</LessonEditor>)
+  await act(() => editLesson(app, lessonWith({ text: '' }), {}))
+  fireEvent.click(await screen.findByText('Share…'))
+  expect(screen.getByRole('alert').textContent).toContain('Part 1: the question has no text.')
+  expect(app.panels.getState().dialog).toBeNull()
+  enter('Question', 'Why?')
+  fireEvent.click(screen.getByText('Share…'))
+  expect(app.panels.getState().dialog.name).toBe('shareLesson')
+})
+
 it.each([
   ['an insertion before it', (lesson) => insertParts(lesson, 1, [{ text: 'New' }]), [3, 3]],
   ['a move down', (lesson) => movePart(lesson, 1, 1), [3, 3]],

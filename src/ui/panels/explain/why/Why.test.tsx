@@ -5,6 +5,8 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
+import { CHALLENGES } from '#features/lessons/content/gallery/lessons.ts'
+import { beginLesson } from '#features/lessons/store/learning/lessonOpening.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { Questions } from '#worker/questions.ts'
 import { act, fireEvent, render, screen, waitFor } from '@testing-library/react'
@@ -70,6 +72,18 @@ it.each([
   ['saved-queue', /On the real cluster, .* was waiting: .*InsufficientPorts.*5 of 5.*import the master’s \/state/],
 ])('explains %s', async (name, expected) => {
   expect(await explain(await paste(readFileSync(path.join(INPUTS, `${name}.json`), 'utf8')))).toMatch(expected)
+})
+
+it('does not give away the fix of a challenge in a warning', async () => {
+  const { app, work } = await renderInApp(<Why about={null} />)
+  vi.spyOn(app.workers, 'ask').mockImplementation(answer)
+  const challenge = CHALLENGES.find(({ id }) => id === 'port-10000')
+  act(() => void beginLesson(app, challenge))
+  await waitFor(() => (act(work), expect(app.panels.getState().isSeekingPart).toBe(false)))
+  await waitFor(() => expect(document.body.textContent).toContain('Suggested fixes are hidden'))
+  expect(document.body.textContent).not.toContain('remove "requirePorts"')
+  act(() => app.panels.setState({ lesson: null }))
+  expect(document.body.textContent).toContain('remove "requirePorts"')
 })
 
 it.each([true, false])('warns of slave_public in a group only if enforceRole is on: %s', async (isEnforced) => {
