@@ -17,26 +17,20 @@ async function checkAll(mesoscope: Mesoscope, views: readonly View[], themes: Th
 }
 
 /** The structure of a view does not depend on its language, so a sample is enough in Chinese. */
-const GROUPS = { en: ['menus'], zh: ['page', 'dialogs'] } as const
+const GROUPS = { en: ['menus'], zh: ['dialogs', 'page'] } as const
 
 for (const lang of ['en', 'zh'] as const) {
   test.describe(`axe, ${lang}`, () => {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US' })
     test.setTimeout(180_000)
 
-    test('finds nothing on the first visit', async ({ page }) => {
-      await new Mesoscope(page, lang).open()
+    test(`finds nothing on the first visit, or in: ${GROUPS[lang].join(', ')}`, async ({ page }) => {
+      const mesoscope = new Mesoscope(page, lang)
+      await mesoscope.open()
       await expectAccessible(page, { name: 'first visit' }, lang === 'en' ? 'all' : 'light')
+      await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 5 }))
+      for (const group of GROUPS[lang]) await checkAll(mesoscope, VIEWS[group], lang === 'en' ? 'all' : 'none')
     })
-
-    for (const group of GROUPS[lang]) {
-      test(`finds nothing in: ${group}`, async ({ page }) => {
-        const mesoscope = new Mesoscope(page, lang)
-        await mesoscope.open()
-        await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 5 }))
-        await checkAll(mesoscope, VIEWS[group], lang === 'en' ? 'all' : 'none')
-      })
-    }
 
     test('finds nothing in the embed', async ({ page }) => {
       await new Mesoscope(page, lang).open('', '?embed=1')

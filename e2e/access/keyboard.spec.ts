@@ -61,14 +61,6 @@ test.describe('by keyboard alone', () => {
     expect(JSON.stringify((await mesoscope.state()).scenario)).toContain('/typed')
   })
 
-  test('finds a command in the palette', async ({ mesoscope, page }) => {
-    await mesoscope.open()
-    await page.keyboard.press('ControlOrMeta+k')
-    await page.getByRole('searchbox', { name: mesoscope.word('palette.label') }).fill('detail more')
-    await page.keyboard.press('Enter')
-    await expect.poll(async () => (await mesoscope.state()).depth).toBe(2)
-  })
-
   test('Esc cancels a dialog that is still loading', async ({ mesoscope, page, context }) => {
     const release = await held(context, '**/assets/Share*.js')
     await mesoscope.open()
@@ -104,7 +96,7 @@ test.describe('by keyboard alone', () => {
     expect((await mesoscope.state()).record).toBeGreaterThanOrEqual(0)
   })
 
-  test('goes to a match if Enter is pressed before the search has answered', async ({ mesoscope, page }) => {
+  test('goes to a match, also if Enter is pressed before the search has answered', async ({ mesoscope, page }) => {
     await mesoscope.open()
     await page.keyboard.press('/')
     for (const [text, name] of [
@@ -115,11 +107,7 @@ test.describe('by keyboard alone', () => {
       await page.keyboard.press('Enter')
       await expect(mesoscope.inspector.getByRole('heading').first()).toContainText(mesoscope.word(name))
     }
-  })
-
-  test('searches messages and steps through the matches', async ({ mesoscope, page }) => {
-    await mesoscope.open()
-    await page.keyboard.press('/')
+    await page.getByRole('search').getByRole('searchbox').clear()
     await page.keyboard.type('accept')
     await expect(page.getByRole('search')).toContainText(/of [1-9]\d* message/)
     await page.keyboard.press('Enter')

@@ -152,7 +152,10 @@ test.describe('by keyboard alone', () => {
     await keyboard.keepsFocus()
   })
 
-  test('the JSON editor lets Tab move on to the page, and dialogs restore the focus', async ({ mesoscope, page }) => {
+  test('the JSON editor lets Tab move on to the page, dialogs restore the focus, and settings are applied', async ({
+    mesoscope,
+    page,
+  }) => {
     const keyboard = await opened(mesoscope)
     const learn = mesoscope.button('top.learn')
     await keyboard.tabTo(learn)
@@ -173,10 +176,7 @@ test.describe('by keyboard alone', () => {
     await expect(mesoscope.dialog.getByRole('button', { name: /^1\. / })).toBeFocused()
     await keyboard.press('Escape')
     await expect(learn).toBeFocused()
-  })
 
-  test('settings are changed and applied', async ({ mesoscope, page }) => {
-    const keyboard = await opened(mesoscope)
     await mesoscope.run('command.settings')
     await expect(mesoscope.dialog.getByRole('radio', { name: 'English' })).toBeFocused()
     await keyboard.press('Tab')

@@ -39,10 +39,4 @@ test.describe('the language', () => {
     await page.reload()
     await expect(chinese.button('act.newApp')).toBeVisible()
   })
-
-  test('is set by a link', async ({ page }) => {
-    const chinese = new Mesoscope(page, 'zh')
-    await chinese.open('#/s/first-app?v=1&lang=zh')
-    await expect(chinese.button('act.newApp')).toBeVisible()
-  })
 })

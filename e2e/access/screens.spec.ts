@@ -44,6 +44,7 @@ for (const [size, screen] of Object.entries(SCREENS)) {
       const check = new ScreenCheck(page)
       await mesoscope.open('#/s/first-app?v=1')
       await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 12 }))
+      await check.look('the Overview')
       await page.keyboard.press('b')
       await check.lookAtMenus('page')
       if (size === 'phone') {
@@ -65,7 +66,6 @@ for (const [size, screen] of Object.entries(SCREENS)) {
         const check = new ScreenCheck(page)
         await mesoscope.open('#/s/first-app?v=1')
         await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 12 }))
-        await check.look('the Overview')
         // A phone has its panels in the sheet.
         for (const view of views.filter(({ name }) => size === 'laptop' || !name.startsWith('panel '))) {
           await mesoscope.alone()

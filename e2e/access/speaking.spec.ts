@@ -33,7 +33,7 @@ for (const lang of ['en', 'zh'] as const) {
   test.describe(`screen readers, ${lang}${nightlyIf(lang === 'en')}`, () => {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US' })
 
-    test('a step is announced with sender and receiver, and the caption explains it', async ({ page }) => {
+    test('a step is announced, and the play bar, the table and the diagram have accessible names', async ({ page }) => {
       const mesoscope = new Mesoscope(page, lang)
       await page.emulateMedia({ reducedMotion: 'reduce' })
       await mesoscope.open()
@@ -43,12 +43,7 @@ for (const lang of ['en', 'zh'] as const) {
       await expect(spoken).toContainText(mesoscope.word('lane.master'))
       await expect(spoken).not.toContainText('my-app.')
       await expect(mesoscope.caption.locator('[aria-live=polite]')).toContainText('/my-app')
-    })
 
-    test('transport bar, table and diagram have accessible names', async ({ page }) => {
-      const mesoscope = new Mesoscope(page, lang)
-      await page.emulateMedia({ reducedMotion: 'reduce' })
-      await mesoscope.open()
       await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 5 }))
       await mesoscope.drawn()
       const word = mesoscope.word.bind(mesoscope)

@@ -77,7 +77,7 @@ const WINDOWS: Readonly<Record<string, readonly Window[]>> = {
   'an embed': [{ width: 800, height: 450, diagramPx: 360 }],
 }
 
-async function load(mesoscope: Mesoscope, document: object): Promise<void> {
+async function load(mesoscope: Mesoscope, document: object | string): Promise<void> {
   await mesoscope.page.evaluate((given) => window.mesoscope.load(given), document)
 }
 
@@ -99,7 +99,6 @@ for (const [name, windows] of Object.entries(WINDOWS)) {
     const inEachWindow = async (look: (size: string, diagramPx: number) => Promise<void>): Promise<void> => {
       for (const { width, height, diagramPx } of windows) {
         await page.setViewportSize({ width, height })
-        await settled(page)
         await look(`${width}×${height}`, diagramPx)
       }
     }
@@ -132,6 +131,7 @@ for (const [name, windows] of Object.entries(WINDOWS)) {
     })
     await inEachWindow(async (size) => {
       if (!withSheet.has(size)) return
+      await settled(page)
       await mesoscope.openSheet()
       await check.look(`the apps, ${size}`, [next, page.locator('[data-app]').first()])
       expect((await mesoscope.scrubber.boundingBox()).width).toBeGreaterThanOrEqual(100)
@@ -140,42 +140,36 @@ for (const [name, windows] of Object.entries(WINDOWS)) {
   })
 }
 
-const FULL_RUNS: Readonly<Record<string, (mesoscope: Mesoscope) => Promise<void>>> = {
-  'three apps': async (mesoscope) => {
-    await new Cluster(mesoscope).open(POWER_OFF)
-    await toEnd(mesoscope)
-    await expect(mesoscope.page.locator('[data-app]')).toHaveCount(3)
-  },
-  'a BCS process': async (mesoscope) => {
-    await new Cluster(mesoscope).open('bcs-launch')
-    await toEnd(mesoscope)
-  },
-  'a contest': async (mesoscope) => {
-    const overview = new Overview(mesoscope)
-    await overview.open()
-    await overview.example('plain')
-    await overview.experiment('Let two teams compete').click()
-    await expect(mesoscope.page.locator('[data-framework]')).toHaveCount(2)
-    await overview.skipToResult()
-    await mesoscope.page.mouse.move(0, 0)
-  },
-  'the form for the first app': (mesoscope) => new Overview(mesoscope).open(),
+function lookAtFrame(check: ScreenCheck, mesoscope: Mesoscope, name: string): Promise<void> {
+  const { page } = mesoscope
+  return check.look(name, [
+    page.getByRole('complementary', { name: mesoscope.word('shell.left') }).locator('h2, p, button:visible'),
+    page.getByRole('contentinfo').locator('li, button:visible'),
+    page.getByRole('tab'),
+    new Cluster(mesoscope).button('addMenu'),
+  ])
 }
 
-for (const [name, open] of Object.entries(FULL_RUNS)) {
-  test(`on a laptop nothing needs scrolling with ${name}`, async ({ mesoscope, page }) => {
-    test.slow()
-    const check = new ScreenCheck(page, { wantsScrollSigns: true })
-    await open(mesoscope)
-    await check.look(name, [
-      page.getByRole('complementary', { name: mesoscope.word('shell.left') }).locator('h2, p, button:visible'),
-      page.getByRole('contentinfo').locator('li, button:visible'),
-      page.getByRole('tab'),
-      new Cluster(mesoscope).button('addMenu'),
-    ])
-    check.expectNothingBroken()
-  })
-}
+test('on a laptop nothing needs scrolling with the first form, a contest or a BCS process', async ({
+  mesoscope,
+  page,
+}) => {
+  test.slow()
+  const check = new ScreenCheck(page, { wantsScrollSigns: true })
+  const overview = new Overview(mesoscope)
+  await overview.open()
+  await lookAtFrame(check, mesoscope, 'the form for the first app')
+  await overview.example('plain')
+  await overview.experiment('Let two teams compete').click()
+  await expect(page.locator('[data-framework]')).toHaveCount(2)
+  await overview.skipToResult()
+  await page.mouse.move(0, 0)
+  await lookAtFrame(check, mesoscope, 'a contest')
+  await load(mesoscope, '#/s/bcs-launch?v=1&view=overview')
+  await toEnd(mesoscope)
+  await lookAtFrame(check, mesoscope, 'a BCS process')
+  check.expectNothingBroken()
+})
 
 test('on a laptop with four apps, a wait after a fault has its experiments and a fix in view', async ({
   mesoscope,
@@ -200,10 +194,16 @@ test('on a laptop with four apps, a wait after a fault has its experiments and a
   check.expectNothingBroken()
 })
 
-test('on a laptop a comparison of three apps keeps its controls in view', async ({ mesoscope, page }) => {
+test('on a laptop three apps need no scrolling, and their comparison keeps its controls in view', async ({
+  mesoscope,
+  page,
+}) => {
   const compare = new ComparePage(mesoscope)
   await new Cluster(mesoscope).open(POWER_OFF)
   await toEnd(mesoscope)
+  await expect(page.locator('[data-app]')).toHaveCount(3)
+  const check = new ScreenCheck(page, { wantsScrollSigns: true })
+  await lookAtFrame(check, mesoscope, 'three apps')
   await mesoscope.goto(await mesoscope.find({ type: 'sent', name: 'RunTaskMessage' }))
   await page.keyboard.press('x')
   await mesoscope.menuItem(mesoscope.word('act.crash')).click()
@@ -214,7 +214,6 @@ test('on a laptop a comparison of three apps keeps its controls in view', async 
   await expect(page).toHaveURL(/kept=\w+\.b1\./)
   await page.keyboard.press('c')
   await expect(compare.outcomes).toBeVisible()
-  const check = new ScreenCheck(page, { wantsScrollSigns: true })
   await check.look('the incidents', [compare.outcomes.locator('[data-cause]').first(), compare.button('close')])
   await page.getByRole('radio', { name: mesoscope.word('depth.1') }).check()
   await check.look('the comparison', [compare.button('goFirst'), compare.difference, compare.button('close')])

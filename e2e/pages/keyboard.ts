@@ -13,6 +13,9 @@ export interface Stop {
   readonly isInView: boolean
 }
 
+/** `evaluateAll` needs one round trip to the browser, and `evaluate` three. */
+const hasFocus = (target: Locator) => target.evaluateAll(([element]) => element === document.activeElement)
+
 export class Keyboard {
   private readonly page: Page
 
@@ -28,7 +31,7 @@ export class Keyboard {
   async tabTo(target: Locator, key: 'Tab' | 'Shift+Tab' = 'Tab', maxPresses = MAX_STOPS): Promise<void> {
     await expect(target).toBeVisible()
     for (let stops = 0; stops <= maxPresses; stops += 1) {
-      if (await target.evaluate((element) => element === document.activeElement)) return
+      if (await hasFocus(target)) return
       await this.press(key)
     }
     throw new Error(`the keyboard does not come to ${String(target)}`)
@@ -43,7 +46,7 @@ export class Keyboard {
   async choose(entry: Locator): Promise<void> {
     await expect(entry).toBeVisible()
     for (let steps = 0; steps < MAX_STOPS; steps += 1) {
-      if (await entry.evaluate((element) => element === document.activeElement)) return this.press('Enter')
+      if (await hasFocus(entry)) return this.press('Enter')
       await this.press('ArrowDown')
     }
     throw new Error(`the arrows do not come to ${String(entry)}`)

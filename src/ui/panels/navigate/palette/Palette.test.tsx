@@ -28,3 +28,10 @@ it('omits the commands for single lanes, and those that do nothing in the Overvi
   await renderInApp(<Palette about={null} />)
   expect(found('').filter((name) => /a lane|one lane|Time scale|symbols/.test(name))).toEqual([])
 })
+
+it('finds a command by its words in any order', async () => {
+  const { app, user } = await renderInApp(<Palette about={null} />, { link: '#/s/first-app?v=1&view=sequence' })
+  expect(found('detail more')[0]).toBe('More detail')
+  await user.type(screen.getByRole('searchbox'), '{Enter}')
+  await vi.waitFor(() => expect(app.page.getState().depth).toBe(2))
+})
