@@ -14,6 +14,7 @@ test('a card opens its question, and Watch leads to the answer and the lesson', 
   await expect(caption).toContainText('How long is my app down?')
   await expect(page).toHaveURL(/dead-host/)
   await page.reload()
+  await mesoscope.setSpeed('16×')
   await caption.getByRole('button', { name: 'Watch', exact: true }).click()
   const lesson = caption.getByRole('button', { name: 'Take the lesson on this' })
   await expect(lesson).toBeVisible({ timeout: 50_000 })
@@ -52,6 +53,7 @@ test('a scenario about the protocol ends with what it showed, and returns to tha
 test('an embedded example opens in the Overview, and a script plays it to its answer', async ({ mesoscope, page }) => {
   await page.goto('/?embed=1#/s/no-room?v=1')
   await expect(page.getByRole('button', { name: 'Watch', exact: true })).toBeVisible({ timeout: 20_000 })
+  await page.keyboard.type(']]]]') // 16 times as fast.
   await page.evaluate(() => window.mesoscope.play())
   await expect(page.locator('[data-caption]')).toContainText('Paused at this result', { timeout: 50_000 })
   expect(await mesoscope.state()).toMatchObject({ view: 'overview', playing: false })

@@ -15,7 +15,7 @@ for (const lang of ['en', 'zh'] as const) {
         : { locale: 'en-US', colorScheme: 'light' },
     )
 
-    test('has all three buttons in view, and the second opens the demo', async ({ page }) => {
+    test('has all three buttons in view, with the demo as the second', async ({ page }) => {
       const opening = new Opening(page, lang)
       await opening.open()
       for (const size of [LAPTOP, PHONE]) {
@@ -27,13 +27,10 @@ for (const lang of ['en', 'zh'] as const) {
           expect(await button.evaluate((link) => link.scrollWidth <= link.clientWidth)).toBe(true)
         }
       }
-      await page.locator('.go a').nth(1).click()
-      await expect(page.locator('[data-flow] [data-callouts]')).toBeVisible()
-      await page.goBack()
-      await expect(opening.question).toBeVisible()
+      await expect(page.locator('.go a').nth(1)).toHaveAccessibleName(opening.word('watch'))
     })
 
-    test('shows one question, and leads through the launch to its end with the Next button @smoke @everywhere', async ({
+    test(`shows one question, and leads through the launch to its end with the Next button @smoke${lang === 'en' ? ' @everywhere' : ''}`, async ({
       page,
     }) => {
       const opening = new Opening(page, lang)
@@ -88,7 +85,7 @@ test.describe('an impatient user', () => {
 test.describe('in the story', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-  test('Next, Back and the explanation keep their positions', async ({ page }) => {
+  test('Next, Back and the explanation keep their positions, and the last screen has Back', async ({ page }) => {
     const opening = new Opening(page)
     await opening.open('#/story/1')
     const places: string[] = []
@@ -101,6 +98,10 @@ test.describe('in the story', () => {
       if (n < 12) await page.keyboard.press('Space')
     }
     expect(new Set(places).size).toBe(1)
+    await page.keyboard.press('Space')
+    await expect(opening.thought).toBeVisible()
+    await opening.button('back').click()
+    await expect(page).toHaveURL(/#\/story\/12$/)
   })
 
   test('Escape closes the explanation, and the address follows Play', async ({ page }) => {
@@ -113,7 +114,7 @@ test.describe('in the story', () => {
     await expect(page).toHaveURL(/#\/story\/(12|end)$/)
   })
 
-  test('the browser’s Back leaves it, and a link opens one of its steps', async ({ page }) => {
+  test('the browser’s Back leaves it', async ({ page }) => {
     const opening = new Opening(page)
     await opening.open()
     await opening.link('follow').click()
@@ -122,9 +123,6 @@ test.describe('in the story', () => {
     await opening.hears(2)
     await page.goBack()
     await expect(opening.question).toBeVisible()
-    await page.goto('about:blank')
-    await opening.open('#/story/7')
-    expect(await opening.hears(7)).toContain('The master sends the task to agent-1')
   })
 })
 
@@ -135,6 +133,11 @@ test.describe('from the opening into the lab', () => {
     const opening = new Opening(page)
     const mesoscope = new Mesoscope(page)
     await opening.open('#/story/6')
+    await opening.hears(6)
+    // The first time, the lab is still loading.
+    await opening.link('lab').click()
+    await expect(page).toHaveURL(/first-app/)
+    await page.goBack()
     await opening.hears(6)
     const { record } = await mesoscope.state()
     await opening.link('lab').click()
@@ -150,19 +153,9 @@ test.describe('from the opening into the lab', () => {
     await opening.open('#/story/6')
     await opening.hears(6)
     for (const key of ['0', 'n', '?', '/', 'Space']) await page.keyboard.press(key)
-    await opening.hears(7)
+    expect(await opening.hears(7)).toContain('The master sends the task to agent-1')
     await page.keyboard.press('ControlOrMeta+k')
     await expect(page.getByRole('dialog').getByRole('searchbox')).toBeVisible()
-  })
-
-  test('Back also returns to the story while the lab is still loading', async ({ page }) => {
-    const opening = new Opening(page)
-    await opening.open('#/story/6')
-    await opening.hears(6)
-    await opening.link('lab').click()
-    await expect(page).toHaveURL(/first-app/)
-    await page.goBack()
-    await opening.hears(6)
   })
 
   test('Learn opens the lessons and the glossary, which knows the terms of Kubernetes', async ({ page }) => {
@@ -210,29 +203,27 @@ test.describe('from the opening into the lab', () => {
     await expect(opening.thought).toBeVisible({ timeout: 20_000 })
   })
 
-  test('programs can read the run without leaving the story, and change it in the lab', async ({ page }) => {
+  test('a returning user gets the opening page, where programs read the run, and change it in the lab', async ({
+    page,
+  }) => {
     const opening = new Opening(page)
     const mesoscope = new Mesoscope(page)
     await opening.open()
+    await opening.link('lab').click()
+    await expect(new Overview(mesoscope).region).toBeVisible()
+    await page.goto('about:blank')
+    await page.goto('/')
+    await mesoscope.ready()
+    await expect(opening.question).toBeVisible()
+    await expect(page.getByRole('button', { name: opening.word('latestRun') })).toHaveCount(0)
+
     expect(await mesoscope.state()).toMatchObject({ scenario: 'first-app', record: -1, playing: false, lang: 'en' })
     const lines = await page.evaluate(() => window.mesoscope.lines(0, 20))
     expect(lines.trim().split('\n')).toHaveLength(21)
     await expect(opening.question).toBeVisible()
     await mesoscope.goto(88)
     expect((await mesoscope.state()).record).toBe(88)
-    await expect(new Overview(new Mesoscope(page)).region).toBeVisible()
-  })
-
-  test('a returning user gets the opening page at the plain address', async ({ page }) => {
-    const opening = new Opening(page)
-    await opening.open()
-    await opening.link('lab').click()
-    await expect(new Overview(new Mesoscope(page)).region).toBeVisible()
-    await page.goto('about:blank')
-    await page.goto('/')
-    await new Mesoscope(page).ready()
-    await expect(opening.question).toBeVisible()
-    await expect(page.getByRole('button', { name: opening.word('latestRun') })).toHaveCount(0)
+    await expect(new Overview(mesoscope).region).toBeVisible()
   })
 })
 

@@ -1,5 +1,6 @@
 /** A link loads only its own view, and the opening page fetches the demo ahead. */
 import type { Page } from '@playwright/test'
+import { Opening } from '../pages/opening.ts'
 import { expect, test } from '../test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -43,11 +44,13 @@ test('without a service worker, the opening page fetches what Watch the demo nee
     })
   })
   await page.getByRole('link', { name: 'Watch the demo' }).click()
-  await expect(page.locator('[data-callouts]')).toBeVisible()
+  await expect(page.locator('[data-flow] [data-callouts]')).toBeVisible()
   const drawing = ['lab.js', 'flowView.js', 'LessonRunner.js', 'en.js', 'en-lazy.js', 'batch.js']
   expect([...ahead]).toEqual(expect.arrayContaining(drawing))
   expect(files).not.toContain('diagramView.js')
   expect(await page.evaluate(() => window.hasFlashed)).toBe(false)
+  await page.goBack()
+  await expect(new Opening(page).question).toBeVisible()
 })
 
 test('it fetches nothing ahead for a browser that saves data', async ({ page }) => {
