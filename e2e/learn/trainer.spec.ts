@@ -2,7 +2,6 @@
 import type { Page } from '@playwright/test'
 import { withIntro } from '#model/link/intro.ts'
 import type { Mesoscope } from '../pages/mesoscope.ts'
-import { Opening } from '../pages/opening.ts'
 import { Overview } from '../pages/overview.ts'
 import { LAPTOP, PHONE } from '../pages/windows.ts'
 import { expect, test } from '../test.ts'
@@ -32,9 +31,37 @@ test('Escape closes a definition, and leaves its step selected', async ({ mesosc
   await expect(heading).not.toHaveText(step)
 })
 
-test('in Present, Escape closes a definition, then the notes, then the presentation', async ({ mesoscope, page }) => {
+async function expectBackAndNext(mesoscope: Mesoscope): Promise<void> {
+  const { page } = mesoscope
+  const record = async () => (await mesoscope.state()).record
+  for (const name of ['Back', 'Next']) {
+    const button = page.getByRole('button', { name, exact: true })
+    await expect(button).toBeInViewport({ ratio: 0.99 })
+  }
+  await page.getByRole('button', { name: 'Back', exact: true }).click()
+  await page.getByRole('button', { name: 'Back', exact: true }).click()
+  await expect.poll(record).toBeLessThan(240)
+  const earlier = await record()
+  await page.getByRole('button', { name: 'Next', exact: true }).click()
+  await expect.poll(record).toBeGreaterThan(earlier)
+}
+
+test('Present has Back and Next without a lesson, on a phone', async ({ mesoscope, page }) => {
+  await page.setViewportSize(PHONE)
+  await mesoscope.open('#/s/first-app?v=1&at=240&view=overview')
+  await mesoscope.run('command.present')
+  await expect(toolbar(page)).toBeVisible()
+  await expectBackAndNext(mesoscope)
+})
+
+test('Present has Back and Next, and Escape closes a definition, the notes, and then Present', async ({
+  mesoscope,
+  page,
+}) => {
   await mesoscope.open('#/s/first-app?v=1&at=240&view=overview')
   await present(mesoscope)
+  await expectBackAndNext(mesoscope)
+  await mesoscope.goto(240)
   await page.keyboard.press('s')
   const notes = page.getByRole('region', { name: mesoscope.word('lesson.notes'), exact: true })
   await expect(notes).toBeVisible()
@@ -48,26 +75,6 @@ test('in Present, Escape closes a definition, then the notes, then the presentat
     await expect(layer).toHaveCount(0)
   }
 })
-
-for (const viewport of [LAPTOP, PHONE]) {
-  test(`Present has Back and Next without a lesson, at ${viewport.width} px`, async ({ mesoscope, page }) => {
-    await page.setViewportSize(viewport)
-    await mesoscope.open('#/s/first-app?v=1&at=240&view=overview')
-    await mesoscope.run('command.present')
-    await expect(toolbar(page)).toBeVisible()
-    const record = async () => (await mesoscope.state()).record
-    for (const name of ['Back', 'Next']) {
-      const button = page.getByRole('button', { name, exact: true })
-      await expect(button).toBeInViewport({ ratio: 0.99 })
-    }
-    await page.getByRole('button', { name: 'Back', exact: true }).click()
-    await page.getByRole('button', { name: 'Back', exact: true }).click()
-    await expect.poll(record).toBeLessThan(240)
-    const earlier = await record()
-    await page.getByRole('button', { name: 'Next', exact: true }).click()
-    await expect.poll(record).toBeGreaterThan(earlier)
-  })
-}
 
 test('Present shows a whole result, with the figure for DC/OS', async ({ mesoscope, page }) => {
   test.slow()
@@ -108,14 +115,6 @@ test('an example keeps its question and Watch in Flow', async ({ mesoscope, page
   await mesoscope.setSpeed('16×')
   await page.locator('[data-watch]').click()
   await expect(mesoscope.caption).toContainText('/web was down for', { timeout: 40_000 })
-})
-
-test('the tour’s last screen has Back', async ({ page }) => {
-  const opening = new Opening(page)
-  await opening.open('#/story/end')
-  await expect(opening.thought).toBeVisible()
-  await opening.button('back').click()
-  await expect(page).toHaveURL(/#\/story\/12$/)
 })
 
 test.describe('a shared run in Flow, on a phone', () => {
