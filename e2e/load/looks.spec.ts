@@ -48,7 +48,7 @@ for (const [name, viewport] of Object.entries({
   test.describe(`at ${name}${nightlyIf(viewport.height > 256)}`, () => {
     test.use({ viewport })
 
-    test('every dialog fits, and its buttons are reached by scrolling in one direction', async ({
+    test('every dialog and each panel below the diagram fits, and its buttons are reached by scrolling in one direction', async ({
       mesoscope,
       page,
     }) => {
@@ -83,11 +83,7 @@ for (const [name, viewport] of Object.entries({
         await expect(mesoscope.dialog).toHaveCount(0)
       }
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(viewport.width)
-    })
 
-    test('the panels below the diagram are readable', async ({ mesoscope, page }) => {
-      await mesoscope.open()
-      await mesoscope.goto(240)
       for (const key of ['command.transcript', 'command.machine'] as const) {
         await mesoscope.run(key)
         const views = page.getByRole('region', { name: mesoscope.word('beside.title') })

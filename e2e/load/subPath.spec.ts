@@ -104,12 +104,21 @@ test('below a sub-path the opening page and Help lead to the manual, which is no
   }
 })
 
-test('installed at the root, the page answers offline for itself only', async ({ mesoscope, page }) => {
-  const host = await staticHost('/')
+test('at the root, the page answers offline for itself only, and an earlier copy in a subfolder still works', async ({
+  mesoscope,
+  page,
+}) => {
+  const host = await staticHost('/course/', '/')
+  const root = new URL('..', host.url).href
   try {
-    await page.goto(host.url)
-    await mesoscope.ready()
-    await page.evaluate(async () => void (await navigator.serviceWorker.ready))
+    for (const url of [host.url, root]) {
+      await page.goto(url)
+      await mesoscope.ready()
+      await page.evaluate(async () => void (await navigator.serviceWorker.ready))
+      await expect
+        .poll(() => page.evaluate(async () => (await navigator.serviceWorker.ready).active?.state))
+        .toBe('activated')
+    }
     const other = await page.context().newPage()
     for (const address of ['/other-project/', '/other-project/index.html', '/v2/apps/']) {
       await other.goto(new URL(address, host.url).href)
@@ -118,26 +127,9 @@ test('installed at the root, the page answers offline for itself only', async ({
     }
     host.close()
     for (const address of ['?from=mail', 'index.html']) {
-      await page.goto(host.url + address)
+      await page.goto(root + address)
       await mesoscope.ready()
     }
-  } finally {
-    host.close()
-  }
-})
-
-test('a copy in a subfolder still works offline after the copy above it was installed', async ({ mesoscope, page }) => {
-  const host = await staticHost('/mesoscope/course/', '/mesoscope/')
-  try {
-    for (const url of [host.url, new URL('..', host.url).href]) {
-      await page.goto(url)
-      await mesoscope.ready()
-      await page.evaluate(async () => void (await navigator.serviceWorker.ready))
-      await expect
-        .poll(() => page.evaluate(async () => (await navigator.serviceWorker.ready).active?.state))
-        .toBe('activated')
-    }
-    host.close()
     await page.goto(host.url)
     await expect(new Opening(page).question).toBeVisible()
   } finally {

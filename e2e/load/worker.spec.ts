@@ -15,11 +15,13 @@ test('a crashed simulation worker is reported and restarted; scenario and positi
   mesoscope,
   page,
 }) => {
+  await page.clock.install()
   await mesoscope.open()
   await mesoscope.goto(80)
   const before = await mesoscope.state()
   const [worker] = page.workers()
   await worker?.evaluate(() => self.close())
+  await page.clock.runFor(10_000) // The silence after which a worker counts as crashed.
   await expect(mesoscope.notices).toContainText(mesoscope.word('notice.restarting'), { timeout: 15_000 })
   expect(await mesoscope.state()).toMatchObject({ scenario: before.scenario, record: before.record, at: before.at })
   await mesoscope.page.evaluate(() => window.mesoscope.load('decline-then-launch'))
