@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { explain } from '#derive/why/explain.ts'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { applyPatch } from '#model/patch.ts'
-import { cluster, explainAt, momentOf, submit } from './incidents.fixture.ts'
+import { cluster, explainWithShortForecast, momentOf, submit } from './incidents.fixture.ts'
 
 const AGENT = { id: 'a', resources: 'cpus:4;mem:4096;disk:10000' }
 const DOCKER = { type: 'DOCKER', docker: { image: 'example/web', forcePullImage: true } }
@@ -13,7 +13,7 @@ const deeds = ({ fixes }) => fixes.map(({ does }) => does)
 /** Explains /web, and checks in a separate run that with each fix all instances stay up without a new failure. */
 function ask(given, seconds) {
   const document = { ...given, untilMs: seconds * 1000 }
-  const result = explainAt(document, '/web', seconds * 1000)
+  const result = explainWithShortForecast(document, momentOf(document, seconds * 1000), { app: '/web' })
   for (const { change, launchesAtMs, does } of result.fixes) {
     const untilMs = Math.max(launchesAtMs, seconds * 1000) + 90_000
     const later = explain(momentOf({ ...applyPatch(document, change).value, untilMs }, untilMs), { app: '/web' })

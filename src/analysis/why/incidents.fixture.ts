@@ -7,6 +7,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
+import { budgetOf } from './budget.ts'
 import { explainWithFixes } from './explainWithFixes.ts'
 
 type Agents = Readonly<Record<string, unknown>>[]
@@ -42,4 +43,9 @@ export function runOf(document: ScenarioDocument) {
 /** The answer of `mesoscope explain` for an app at a moment. */
 export function explainAt(document: ScenarioDocument, app: string, atMs: number) {
   return explainWithFixes(document, momentOf(document, atMs), { app })
+}
+
+/** For a test of causes and fixes. The forecast, which could simulate an hour, sees only whether the wait ends soon. */
+export function explainWithShortForecast(document: ScenarioDocument, moment: TraceMoment, subject: Subject) {
+  return explainWithFixes(document, moment, subject, { ...budgetOf(moment.scenario), nextEvents: 1500 })
 }

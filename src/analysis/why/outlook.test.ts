@@ -29,9 +29,9 @@ it('a task on a dead host was not killed', () => {
 })
 
 it('a fix takes no running instance away', () => {
-  expect(
-    answerAt(read('no-loss'), 40, { framework: 'builds' }, { ...FULL_BUDGET, maxRuns: 4, horizonMs: 30_000 }).en,
-  ).toContain('/web is left with 4 serving instances instead of 5')
+  const budget = { ...FULL_BUDGET, maxRuns: 4, horizonMs: 30_000, nextEvents: 10_000 }
+  const { en } = answerAt(read('no-loss'), 40, { framework: 'builds' }, budget)
+  expect(en).toContain('/web is left with 4 serving instances instead of 5')
 })
 
 it('a wait for the master outlasts the restart of Marathon, and ends with the master’s', () => {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { explain } from '#derive/why/explain.ts'
 import { FULL_BUDGET } from './budget.ts'
 import { explainWithFixes } from './explainWithFixes.ts'
-import { cluster, explainAt, momentOf } from './incidents.fixture.ts'
+import { cluster, explainWithShortForecast, momentOf } from './incidents.fixture.ts'
 
 const container = (name, more = {}) => ({
   name,
@@ -19,7 +19,11 @@ function withPod(second, more = {}, role = '*') {
   return cluster([{ id: 'a', resources: 'cpus:4;mem:4096;disk:10000' }], [post], { frameworks, untilMs: 40_000 })
 }
 
-const explained = (...pod) => explainAt(withPod(...pod), '/pair', 40_000)
+function explained(...pod) {
+  const document = withPod(...pod)
+  return explainWithShortForecast(document, momentOf(document, 40_000), { app: '/pair' })
+}
+
 const podWith = ({ fixes }, does) => fixes.find((fix) => fix.does === does).change.at(-1).value.body
 
 describe('a waiting pod', () => {

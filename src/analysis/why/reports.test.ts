@@ -4,8 +4,7 @@ import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { Subject } from '#model/explanation.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { explainWithFixes } from './explainWithFixes.ts'
-import { momentOf, runningWith } from './incidents.fixture.ts'
+import { explainWithShortForecast, momentOf, runningWith } from './incidents.fixture.ts'
 
 /** Public reports with a known cause as scenarios; `expected.json` has the question and the correct causes. */
 const FOLDER = path.join(import.meta.dirname, '__cases__/reports')
@@ -27,7 +26,7 @@ describe.each(REPORTS)('%s', (file, { ask, waiting, why, fix }) => {
   const document = read(file) as ScenarioDocument
   const { at, ...subject } = ask
   const atMs = at * 1000
-  const result = explainWithFixes(document, momentOf(document, atMs), subject as Subject)
+  const result = explainWithShortForecast(document, momentOf(document, atMs), subject as Subject)
 
   it(`waits because of ${why.join(' or ')}, with the begin of the wait`, () => {
     expect(result.waiting).toBe(waiting)

@@ -1,8 +1,7 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest'
 import { explain } from '#derive/why/explain.ts'
-import { findFixes } from './fixes.ts'
-import { momentOf, runningWith } from './incidents.fixture.ts'
+import { explainWithShortForecast, momentOf, runningWith } from './incidents.fixture.ts'
 import { AWAY } from './retold/away.fixture.ts'
 import { LIFE } from './retold/life.fixture.ts'
 import { MIXED } from './retold/mixed.fixture.ts'
@@ -24,7 +23,7 @@ describe.each([...ROOM, ...OFFERS, ...LIFE, ...AWAY, ...SHAPES, ...MIXED, ...RAR
     })
 
     it.runIf(does !== undefined)(`runs more instances with the change ${does}`, () => {
-      const [first] = findFixes(document, moment, result).fixes
+      const [first] = explainWithShortForecast(document, moment, subject).fixes
       expect(first?.does).toBe(does)
       expect(runningWith(document, subject, atMs, first)).toBeGreaterThan(result.instances.running)
     })
@@ -35,6 +34,6 @@ it('gives a slowly starting program the time that its health check does not allo
   const slow = SHAPES.find(({ title }) => title.startsWith('it starts slowly'))
   if (!slow) throw new Error('there is no such row')
   const moment = momentOf({ ...slow.document, untilMs: 51_000 }, 50_000)
-  const [first] = findFixes(slow.document, moment, explain(moment, slow.subject)).fixes
+  const [first] = explainWithShortForecast(slow.document, moment, slow.subject).fixes
   expect(first).toMatchObject({ does: 'longerGrace', launchesAtMs: expect.any(Number) as number })
 })
