@@ -17,6 +17,7 @@ import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { endCauseOfStep, stepAt } from '#derive/history/steps.ts'
 import type { ComponentStep } from '#derive/history/types.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
 import { chance, pick } from '../fuzz/cluster.ts'
 import { answersOf } from './experiments.fixture.ts'
 import { userRun } from './userRun.fixture.ts'
@@ -197,7 +198,7 @@ export function statementsIn(advice: Advice | null): readonly Statement[] {
   ].filter(({ text }) => / (?:at|from) [\d,.]+ s|again and again|waiting then|ends up|still be waiting/.test(text))
 }
 
-export const statementsOf = (seed: number, draw?: Draw): readonly Statement[] => statementsIn(adviceOf(seed, draw))
+export const statementsOf = (seed: number, draw: Draw): readonly Statement[] => statementsIn(adviceOf(seed, draw))
 
 /** By then all new instances serve, and just before, the deployment was still under way or one was missing. */
 function endsUpgradeAt(atMs: number, document: ScenarioDocument, asked: Explanation): boolean {
@@ -233,21 +234,21 @@ function timesOutAt(atMs: number, document: ScenarioDocument): boolean {
 }
 
 /** The tasks that the master has reported lost since the question. Not all are failures: some still run, or finished. */
-function lostTaskCount(document: ScenarioDocument, asked: Explanation, atMs: number): number {
-  const moment = momentOf({ ...document, untilMs: atMs + 1 }, atMs)
-  return historyOf(moment).tasks.filter(({ framework, steps }) => {
-    const step = stepAt(steps, moment.ordinal)
+function lostTaskCount(replay: TraceMoment, asked: Explanation, atMs: number): number {
+  const ordinal = replay.trace.ordinalAt(atMs)
+  return historyOf(replay).tasks.filter(({ framework, steps }) => {
+    const step = stepAt(steps, ordinal)
     return framework === asked.scheduler && step?.state === 'ended' && step.end.cause === 'lost' && step.atMs > asked.at
   }).length
 }
 
-function lastMarkingMs(document: ScenarioDocument, untilMs: number): number {
-  const { components } = historyOf(momentOf({ ...document, untilMs }, untilMs))
+function lastMarkingMs(replay: TraceMoment, untilMs: number): number {
+  const { components } = historyOf(replay)
   const isMarked = (step?: ComponentStep): boolean => step?.states.includes('unreachable') ?? false
   const markings = components.flatMap(({ steps }) =>
     steps.filter((step, k) => isMarked(step) && !isMarked(steps[k - 1])),
   )
-  return Math.max(0, ...markings.map(({ atMs }) => atMs))
+  return Math.max(0, ...markings.map(({ atMs }) => atMs).filter((atMs) => atMs <= untilMs))
 }
 
 const STATED_EVENT =
@@ -307,12 +308,14 @@ function happensAsStated({ text, document, asked, fromMs }: Statement): boolean 
   // "The replacements" and "the new instances" are all that are wanted.
   const [running, wanted] = complete ? [asked.instances.wanted, asked.instances.wanted] : [count, total]
   const atMs = Math.round(Number(seconds.replace(',', '')) * 1000)
-  const answerAt = answersOf(document, subject, atMs + ROUNDING_MS)
-  if (text.includes('queue is empty')) {
-    const { tasks } = historyOf(momentOf({ ...document, untilMs: atMs + 60_000 }, atMs + 60_000))
-    const own = tasks.filter(({ framework }) => framework === asked.scheduler)
+  const emptiesQueue = text.includes('queue is empty')
+  const untilMs = atMs + (emptiesQueue ? 60_000 : ROUNDING_MS + 1)
+  const replay = momentOf({ ...document, untilMs }, untilMs)
+  const answerAt = (at: number) => explain({ ...replay, at, ordinal: replay.trace.ordinalAt(at) }, subject)
+  if (emptiesQueue) {
+    const own = historyOf(replay).tasks.filter(({ framework }) => framework === asked.scheduler)
     // Once the last start is reported, only the tasks of a dead host may still be missing.
-    const { waiting, why } = answersOf(document, subject, atMs + 1000)(atMs + 1000)
+    const { waiting, why } = answerAt(atMs + 1000)
     if (waiting && why !== 'Unreachable') return false
     return Math.abs(Math.max(...own.map(({ launch }) => launch.service[0]?.atMs ?? 0)) - atMs) <= ROUNDING_MS
   }
@@ -327,12 +330,12 @@ function happensAsStated({ text, document, asked, fromMs }: Statement): boolean 
   const holdsAt = (ms: number): boolean => {
     const { instances, waiting, facts } = answerAt(ms)
     if (running) return instances.running === Number(running) && (!wanted || instances.wanted === Number(wanted))
-    if (lost) return !waiting && lostTaskCount(document, asked, ms) === Number(lost)
+    if (lost) return !waiting && lostTaskCount(replay, asked, ms) === Number(lost)
     return !waiting || facts.how === 'deleted'
   }
   const heldAt = (ms: number): boolean => (running ? answerAt(ms).instances.running >= Number(running) : holdsAt(ms))
   // After a late repair, the count holds for a moment before the master marks the agent unreachable all the same.
-  const sinceMs = /^(?:healLink|restartAgent)/.test(text) ? Math.max(fromMs, lastMarkingMs(document, atMs)) : fromMs
+  const sinceMs = /^(?:healLink|restartAgent)/.test(text) ? Math.max(fromMs, lastMarkingMs(replay, atMs)) : fromMs
   const before = EARLIER_MS.map((ms) => atMs - ms).filter((ms) => ms > sinceMs)
   return around.some((ms) => holdsAt(ms) && !heldAt(ms - 1)) && !before.some(heldAt)
 }

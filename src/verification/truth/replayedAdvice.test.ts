@@ -5,6 +5,7 @@ import { answerAt } from '#analysis/why/answer.fixture.ts'
 import { FULL_BUDGET } from '#analysis/why/budget.ts'
 import { findFixes } from '#analysis/why/fixes.ts'
 import { momentOf } from '#analysis/why/incidents.fixture.ts'
+import { getOrAdd } from '#base/collections.ts'
 import { explain } from '#derive/why/explain.ts'
 import { relapseAfter } from './lastingFixes.fixture.ts'
 import {
@@ -22,6 +23,9 @@ const SEEDS = seeds(12, { nightly: 24 })
 /** 40: a loop with pauses of minutes. 62: a queue refills a gap. 90: an update brings the failure. */
 const RARE_SEEDS = [40, 62, 90]
 
+const adviceBySeed = new Map<number, ReturnType<typeof adviceOf>>()
+const adviceFor = (seed: number) => getOrAdd(adviceBySeed, seed, () => adviceOf(seed))
+
 /** The statements that a replay refutes, and the fixes whose effect does not last. */
 function faultsOf(advice: ReturnType<typeof adviceOf>): readonly string[] {
   const wrong = statementsIn(advice).filter((statement) => !holdsInReplay(statement))
@@ -30,7 +34,7 @@ function faultsOf(advice: ReturnType<typeof adviceOf>): readonly string[] {
 }
 
 it.each([...SEEDS, ...RARE_SEEDS])('the forecast and the fixes hold in a replay: seed %i', (seed) => {
-  expect(faultsOf(adviceOf(seed))).toEqual([])
+  expect(faultsOf(adviceFor(seed))).toEqual([])
 })
 
 it.each(SEEDS.slice(0, SEEDS.length / 4 + 1))('they hold after overlapping faults: seed %i', (seed) => {
@@ -109,7 +113,7 @@ it('instances on a host without power are not said to fail their checks', () => 
 
 it('the replay rejects a time that is late or early, and another count', () => {
   const counted = [1, 2, 3, 4]
-    .flatMap((seed) => statementsOf(seed))
+    .flatMap((seed) => statementsIn(adviceFor(seed)))
     .filter(({ text }) => /(?:running|healthy) at/.test(text))
   expect(counted.length).toBeGreaterThan(2)
   for (const statement of counted) {

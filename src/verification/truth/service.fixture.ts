@@ -15,6 +15,12 @@ import { schedulerIn } from './world.fixture.ts'
 
 const PASSES = { 200: true, connected: true }
 
+/** The containers of a pod belong to one launch. */
+function launchOf(taskId: string, kind: string): string {
+  const { instance, incarnation } = ownerOfTaskId(taskId, kind === 'process' ? 'bcs' : 'marathon')
+  return `${instance} ${incarnation}`
+}
+
 export class Observer {
   /** By task: the checks that it has passed, and what it was launched with. */
   readonly passed = new Map<string, Set<string>>()
@@ -24,6 +30,7 @@ export class Observer {
   readonly seenRunning = new Set<string>()
   readonly wasHealthy = new Set<string>()
   readonly hasServed = new Set<string>()
+  readonly launchByTask = new Map<string, string>()
   readonly trace
   readonly scenario
   recordsRead = 0
@@ -105,8 +112,8 @@ export class Observer {
   count(view, { kind, tasks }): number {
     const launches = new Map<string, unknown[]>()
     for (const task of tasks) {
-      const { instance, incarnation } = ownerOfTaskId(task.id, kind === 'process' ? 'bcs' : 'marathon')
-      getOrAdd(launches, `${instance} ${incarnation}`, () => []).push(task)
+      const launch = getOrAdd(this.launchByTask, task.id, () => launchOf(task.id, kind))
+      getOrAdd(launches, launch, () => []).push(task)
     }
     return [...launches.values()].filter((all) => {
       const needed = all.filter((task) => kind !== 'pod' || !this.hasFinished(task))

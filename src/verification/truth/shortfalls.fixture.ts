@@ -23,7 +23,8 @@ export type ServiceBounds = readonly Bounds[]
 
 /** Repeats the run of `trace`, and stops after each millisecond in which it has a record. */
 export function serviceBoundsOf(workloads: readonly Workload[], trace: TraceStore, ledger: Ledger) {
-  const [run, observer] = [startRun(ledger.scenario, { bodies: false }), new Observer(trace, ledger.scenario)]
+  const run = startRun(ledger.scenario, { bodies: false, recordsSeries: false })
+  const observer = new Observer(trace, ledger.scenario)
   const apps = workloads.filter(({ kind }) => kind !== 'job' && kind !== 'tasks')
   const changes = new Map(apps.map((app) => [app, [] as Omit<Bounds, 'toMs'>[]]))
   for (const atMs of new Set([0, ...trace.at.slice(0, trace.count)])) {

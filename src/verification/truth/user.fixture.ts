@@ -89,7 +89,7 @@ export class User {
     this.rng = rng
     this.document = document
     this.lastHost = pick(rng, document.agents).id
-    this.run = startRun(scenarioOf({ ...document, untilMs: 100_000_000 }))
+    this.run = startRun(scenarioOf({ ...document, untilMs: 100_000_000 }), { bodies: false })
   }
 
   /** Takes any possible action. The more is broken, the likelier it is a repair. */
