@@ -1,19 +1,11 @@
 import { expect, it } from 'vitest'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
-import { simulateLesson } from '#features/lessons/store/learning/lessonRun.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
-import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { parseScenario } from '#model/scenario/parse.ts'
-import { simulate } from '#sim/simulate.ts'
 import { LESSONS } from '../lessons/index.ts'
 import { LOST_REPORT } from '../lessons/lost-report.ts'
+import { played } from '../lessons/runs.fixture.ts'
 import { INCIDENTS } from './index.ts'
 import { CHALLENGES, INCIDENT_LESSONS } from './lessons.ts'
-
-function run(document: ScenarioDocument) {
-  const parsed = parseScenario(document)
-  return Promise.resolve(parsed.ok ? simulate(parsed.value).trace : null)
-}
 
 it('has a lesson for each incident, under an id that no other lesson has', () => {
   const ids = INCIDENT_LESSONS.map(({ id }) => id)
@@ -28,8 +20,8 @@ it.each([...INCIDENT_LESSONS, LOST_REPORT])('$title.en is a valid lesson documen
 it.each([...INCIDENT_LESSONS.filter((lesson) => !CHALLENGES.includes(lesson)), LOST_REPORT])(
   '$title.en reaches each of its parts',
   async (lesson) => {
-    const played = await simulateLesson(lesson, run)
-    expect(played?.partPositions.filter(({ stop }) => stop !== null)).toHaveLength(lesson.parts.length)
+    const { partPositions } = await played(lesson)
+    expect(partPositions.filter(({ stop }) => stop !== null)).toHaveLength(lesson.parts.length)
   },
 )
 

@@ -18,7 +18,11 @@ export function scenarioOf(document: ScenarioDocument) {
   return parsed.value
 }
 
-export const traceOf = (document: ScenarioDocument): TraceStore => simulate(scenarioOf(document), {}).trace
+const TRACES = new Map<string, TraceStore>()
+
+/** The tests of a worker share each trace, also between a lesson and its copies. */
+export const traceOf = (document: ScenarioDocument): TraceStore =>
+  getOrAdd(TRACES, JSON.stringify(document), () => simulate(scenarioOf(document)).trace)
 
 async function play(lesson: Lesson): Promise<LessonRun> {
   const run = await simulateLesson(lesson, (document) => Promise.resolve(traceOf(document)))
@@ -28,7 +32,7 @@ async function play(lesson: Lesson): Promise<LessonRun> {
 
 const RUNS = new Map<Lesson, Promise<LessonRun>>()
 
-/** A lesson's run to its last part. The tests of a file share it. */
+/** A lesson's run to its last part. */
 export const played = (lesson: Lesson): Promise<LessonRun> => getOrAdd(RUNS, lesson, () => play(lesson))
 
 /** The run that an answer to the last part's question plays, and where it stops. */

@@ -1,4 +1,5 @@
 // @module-tag long
+import { getOrAdd } from '#base/collections.ts'
 import { makeRng, nextInt, type RngState } from '#base/rng.ts'
 import { diagramSubjects, machineOfSubject, timelineTargets } from '#derive/subjects/lessonSubject.ts'
 import type { Cursor } from '#derive/view.ts'
@@ -70,9 +71,11 @@ async function takeLesson(lesson: Lesson, rng?: RngState): Promise<Cursor[]> {
   return stops
 }
 
+const undisturbedStops = new Map<Lesson, Promise<Cursor[]>>()
+
 describe.each(seeds(2, { nightly: 10 }))('seed %i', (seed) => {
   it.each(lessons)('a learner who moves the timeline sees each part of $title.en at its moment', async (lesson) => {
-    const undisturbed = await takeLesson(lesson)
+    const undisturbed = await getOrAdd(undisturbedStops, lesson, () => takeLesson(lesson))
     expect(await takeLesson(lesson, makeRng(seed, lesson.title.en))).toEqual(undisturbed)
   })
 })

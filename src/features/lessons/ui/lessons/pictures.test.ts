@@ -17,14 +17,12 @@ import { emphasize } from '#ui/diagram/emphasis.ts'
 import { taskRoute } from './taskRoute.ts'
 
 const words = makeWords('en', await loadDictionary('en'))
-const runs = new Map<number, ReturnType<typeof played>>()
 const labelsOf = (rows) => rows.map(({ label }) => label)
 
 /** The diagram of a part, or of one of its answers. Lessons and parts count from 1. */
 async function pictureOf(lessonNumber: number, partNumber: number, { rowsInView = 8, answerIndex = -1 } = {}) {
   const lesson = await LESSONS[lessonNumber - 1].load()
-  if (!runs.has(lessonNumber)) runs.set(lessonNumber, played(lesson))
-  const run = await runs.get(lessonNumber)
+  const run = await played(lesson)
   const part = lesson.parts[partNumber - 1]
   const answer = part.question?.answers[answerIndex]
   const { trace, document, stop } = answer ? outcomeOf(run, answer) : { ...run, ...run.partPositions[partNumber - 1] }
