@@ -29,6 +29,8 @@ import { fixBranchName } from '#ui/panels/explain/why/displayText.ts'
 import { RunManager } from '#worker/runManager.ts'
 
 const MARKER = 'lavender'
+/** The text before the marker is read only after a match, which is much faster than trying it at each position. */
+const LEAK = new RegExp(`${MARKER}(?<=(?<context>.{0,60}${MARKER}))`, 'i')
 const UNTIL_MS = 7000
 
 const at = (atMs, action) => ({ atMs, framework: 'marathon', ...action })
@@ -185,7 +187,7 @@ async function expectNoLeak({ path, text, value }) {
     path === '/title' ? '' : tabTitle(app), // The user's own tab shows their title.
     ...exportedTexts(redacted),
   ]
-  expect(texts.join().match(new RegExp(`.{0,60}${MARKER}`, 'i'))?.[0], `${path}: ${text}`).toBeUndefined()
+  expect(texts.join().match(LEAK)?.groups.context, `${path}: ${text}`).toBeUndefined()
 }
 
 /** One planting of each group. The groups take turns, so that they do not all try their first. */
