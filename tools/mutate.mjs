@@ -63,7 +63,7 @@ if (words.length === 0 || !(most > 0)) {
 
 const copy = mkdtempSync(path.join(tmpdir(), 'mutate-'))
 process.on('exit', () => rmSync(copy, { recursive: true, force: true }))
-for (const name of ['src', 'tools', 'package.json', 'vitest.config.ts', '.oxlintrc.json'])
+for (const name of ['src', 'docs', 'tools', 'package.json', 'vitest.config.ts', '.oxlintrc.json'])
   cpSync(path.join(root, name), path.join(copy, name), { recursive: true })
 symlinkSync(path.join(root, 'node_modules'), path.join(copy, 'node_modules'), 'junction')
 
