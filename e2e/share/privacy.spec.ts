@@ -163,7 +163,7 @@ test.describe('Share changes nothing on the screen', () => {
   const document = { ...FIRST_APP, actions: [...apps, refused] }
   const shorter = { ...FIRST_APP, actions: [apps[0], refused] }
 
-  test('in Flow, where it is scrolled back', async ({ mesoscope, page }) => {
+  test('in Flow, where it is scrolled back @everywhere', async ({ mesoscope, page }) => {
     await openRun(mesoscope, { document }, 'view=flow')
     await expect(page.locator('[data-caption]')).toContainText(KEY)
     await page.locator('[data-flow]').getByRole('listbox').hover()
