@@ -43,6 +43,7 @@ function slideInto(fold: Element, row: Element, distance: number): void {
   for (const text of copy.querySelectorAll('.time, .step, .phase')) text.remove()
   copy.classList.remove('current', 'selected')
   copy.setAttribute('aria-hidden', 'true')
+  copy.setAttribute('data-not-exported', '') // It would keep its text in a picture of the redacted run.
   copy.setAttribute('transform', fold.getAttribute('transform') ?? '')
   fold.parentElement?.before(copy)
   const move = copy.animate({ translate: [`0 ${distance}px`, '0 0'], opacity: [1, 0.4, 0] }, TIMING)
