@@ -17,7 +17,12 @@ function requestsOf(page: Page): Set<string> {
 
 const withoutServiceWorker = (page: Page) => page.addInitScript(() => delete Navigator.prototype.serviceWorker)
 
+/** A second after it has opened, a page that is online fetches the common dialogs, and with them the diagram. */
+const withoutPreloadedDialogs = (page: Page) =>
+  page.addInitScript(() => Object.defineProperty(navigator, 'onLine', { value: false }))
+
 test('a link to Flow loads neither the diagram nor the second dictionary', async ({ page }) => {
+  await withoutPreloadedDialogs(page)
   const files = requestsOf(page)
   await page.goto('/#/s/running-cluster?v=1')
   await expect(page.locator('[data-flow] [data-host]').first()).toBeVisible()
@@ -31,6 +36,7 @@ test('a link to the Overview does not load Flow', async ({ mesoscope, page }) =>
 })
 
 test('without a service worker, the opening page fetches what Watch the demo needs', async ({ page }) => {
+  await withoutPreloadedDialogs(page)
   await withoutServiceWorker(page)
   const files = requestsOf(page)
   await page.goto('/')
