@@ -7,8 +7,7 @@ const STORY = /\/src\/story\.ts$/
 const LAB = /\/src\/main\.tsx$/
 const DIAGRAM = /\/shell\/diagramView\.ts$/
 const FLOW = /\/shell\/flowView\.ts$/
-/** The demo plays in Flow, so the lesson player must not need the diagram's file. */
-const FLOW_OR_PLAYER = /\/shell\/flowView\.ts$|\/lessons\/LessonRunner\.tsx$/
+const PLAYER = /\/lessons\/LessonRunner\.tsx$/
 const LAB_AND_VIEWS = /\/src\/main\.tsx$|\/shell\/(diagram|flow)View\.ts$/
 const LAB_AND_TEXTS = /\/src\/main\.tsx$|\/shell\/(diagram|flow)View\.ts$|\/locales\/\w+\/initial\.ts$/
 const PAGE = /\/src\/start\.ts$/
@@ -35,7 +34,7 @@ function isPartOf(entry, id, build, isLazy) {
 /** The modules that an entry needs at once. */
 const neededBy = (entry) => (id, build) => isPartOf(entry, id, build, false)
 const neededByEachView = (id, build) =>
-  neededBy(LAB)(id, build) || (neededBy(DIAGRAM)(id, build) && neededBy(FLOW_OR_PLAYER)(id, build))
+  neededBy(LAB)(id, build) || (neededBy(DIAGRAM)(id, build) && neededBy(FLOW)(id, build))
 /** The modules that an entry needs at once or later. */
 const usedBy = (entry) => (id, build) => isPartOf(entry, id, build, true)
 
@@ -66,6 +65,8 @@ export const CHUNKS = [
   chunk('lab', neededByEachView),
   // Both views use it, but nothing else does. As a dependency, it would go to the first of them.
   { name: 'easing', test: /\/node_modules\/d3-ease\// },
+  // The demo plays in Flow, so the lesson player must not need the diagram's file.
+  chunk('diagramAndPlayer', neededBy(DIAGRAM), neededBy(PLAYER)),
   chunk('diagramView', neededBy(DIAGRAM)),
   chunk('flowView', neededBy(FLOW)),
 ].map((group, place, all) => ({ ...group, priority: all.length - place }))
@@ -86,6 +87,7 @@ const COMPILED_EARLY = new Set([
   'derive',
   'store',
   'lab',
+  'diagramAndPlayer',
   'diagramView',
   'flowView',
 ])
