@@ -8,8 +8,8 @@ import { switchToDocument } from '#store/links/opening.ts'
 import { asWritten, markAsCopy } from '#store/links/playingLesson.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { waitForRecords } from '#store/session/waitForRecords.ts'
-import { dueMsOf } from './lessonRun.ts'
-import { openSampleSolution, sampleTitle, solvedRunOf, solvedScenario } from './sampleSolution.ts'
+import { dueMsOf, type RunScenario, simulateLesson } from './lessonRun.ts'
+import { openSampleSolution, sampleTitle, solvedRun, solvedRunOf } from './sampleSolution.ts'
 
 /** A goal holds as soon as a process runs. Its status updates should arrive too before playback pauses. */
 export const REPORT_MS = 200
@@ -67,21 +67,18 @@ export async function judgeSolution(app: App, lesson: Lesson, goalPart: number, 
   return { fitted: fitToResult(lesson, goalPart, resultTimeMs(document, goal, reply.answer)), hasJudgeFailed: false }
 }
 
-export async function fitToSolution(app: App, lesson: Lesson, goalPart: number, document: ScenarioDocument | null) {
-  return (await judgeSolution(app, lesson, goalPart, document)).fitted
-}
-
 /** The index of the last part before `partIndex` whose goal has a recorded solution, or -1. */
 export function lastSolvedGoal({ parts }: Lesson, partIndex: number): number {
   return parts.slice(0, partIndex).findLastIndex(({ goal }) => goal?.solution)
 }
 
-/** The lesson on the run of the last recorded solution before a part. Null if there is none that reaches its goal. */
-export async function onSolvedRun(app: App, lesson: Lesson, partIndex: number): Promise<Lesson | null> {
-  const goalPart = lastSolvedGoal(lesson, partIndex)
-  const solution = lesson.parts[goalPart]?.goal?.solution
-  const scenario = solution ? solvedScenario(lesson.scenario, solution) : null
-  const fitted = await fitToSolution(app, lesson, goalPart, scenario)
+/** The lesson on the run of a goal's recorded solution. Null if there is none that reaches the goal. */
+export async function onSolvedRun(app: App, lesson: Lesson, goalPart: number, run: RunScenario) {
+  if (!lesson.parts[goalPart]?.goal?.solution) return null
+  const followsTask = lesson.parts.slice(0, goalPart).some(({ task }) => task)
+  const reached = followsTask ? await simulateLesson(lesson, run, goalPart) : null
+  const scenario = solvedRun(lesson, goalPart, reached?.partPositions ?? [])
+  const { fitted } = await judgeSolution(app, lesson, goalPart, scenario)
   return fitted && scenario && { ...fitted, scenario }
 }
 
@@ -92,7 +89,8 @@ export async function continueAfterGoal(app: App, lesson: Lesson, goalPart: numb
   const solved = solvedRunOf(app, lesson, goalPart)
   // The later parts may still be fitted to an earlier attempt.
   const parts = asWritten(lesson).parts.map((written, n) => (n > goalPart ? written : (lesson.parts[n] ?? written)))
-  const fitTo = (document: ScenarioDocument | null) => fitToSolution(app, { ...lesson, parts }, goalPart, document)
+  const fitTo = async (document: ScenarioDocument | null) =>
+    (await judgeSolution(app, { ...lesson, parts }, goalPart, document)).fitted
   const own = await fitTo(currentBranch(app.store.getState()).document)
   const fitted = own ?? (await fitTo(solved))
   const latest = app.panels.getState()

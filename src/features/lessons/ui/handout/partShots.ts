@@ -10,8 +10,7 @@ import type { Figure } from '#derive/view.ts'
 import { earlierStopOrdinal, findPartPositions } from '#features/lessons/derive/lessonProgress.ts'
 import { partTextFormatter } from '#features/lessons/derive/placeholders.ts'
 import { stopOfPart } from '#features/lessons/store/authoring/editorRun.ts'
-import { fitToSolution } from '#features/lessons/store/learning/goalResult.ts'
-import { solvedScenario } from '#features/lessons/store/learning/sampleSolution.ts'
+import { onSolvedRun } from '#features/lessons/store/learning/goalResult.ts'
 import { simulateLesson, type RunScenario } from '#features/lessons/store/learning/lessonRun.ts'
 import { highlightedSubjectsOf, type Lesson, type Subject } from '#model/lesson/document.ts'
 import { viewOfPart } from '#model/lesson/lessonView.ts'
@@ -47,15 +46,14 @@ async function simulateLessonForPrint(
 export async function simulateParts(app: App, original: Lesson, run: RunScenario) {
   let [lesson, scenario] = [original, original.scenario]
   const runs: (SimulatedLesson | null)[] = []
-  for (const [n, { goal }] of original.parts.entries()) {
+  for (const n of original.parts.keys()) {
     const isLast = n === original.parts.length - 1
-    const solved = !isLast && goal?.solution ? solvedScenario(original.scenario, goal.solution) : null
-    const fitted = await fitToSolution(app, lesson, n, solved)
-    if (!fitted && !isLast) continue
+    const solved = isLast ? null : await onSolvedRun(app, lesson, n, run)
+    if (!solved && !isLast) continue
     const section = { ...lesson, scenario, parts: lesson.parts.slice(0, n + 1) }
     const simulated = await simulateLessonForPrint(section, app.store.getState(), run)
     while (runs.length <= n) runs.push(simulated)
-    ;[lesson, scenario] = [fitted ?? lesson, solved ?? scenario]
+    if (solved) [lesson, scenario] = [{ ...lesson, parts: solved.parts }, solved.scenario]
   }
   return { lesson, runs }
 }
