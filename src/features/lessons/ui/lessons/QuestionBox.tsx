@@ -8,9 +8,9 @@ import type { ReactNode } from 'react'
 import { Button } from '#ui/widgets/Button.tsx'
 import { Icon } from '#ui/widgets/Icon.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '#ui/widgets/context.ts'
+import { onSingleClick } from '#ui/widgets/doubleClick.ts'
 import { useScreenSize } from '#ui/widgets/media.ts'
 import { useScrollIntoView } from '#ui/widgets/useScrollIntoView.ts'
-import { isRepeatedClick } from './LessonButtons.tsx'
 import styles from './question.module.css'
 import { usePlayedAnswer } from './useLesson.ts'
 import { Verdict } from './Verdict.tsx'
@@ -68,7 +68,7 @@ export function QuestionBox(props: QuestionProps): ReactNode {
               aria-pressed={n === index}
               aria-description={mark && t(`mark.${mark}`)}
               data-mark={mark}
-              onClick={({ detail }) => isRepeatedClick(detail) || void choose(n)}
+              onClick={onSingleClick(() => choose(n))}
             >
               {formatText(answer.text)}
               {mark === 'guess' ? <small aria-hidden="true">{t('mark.guess')}</small> : null}

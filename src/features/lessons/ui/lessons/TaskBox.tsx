@@ -9,14 +9,14 @@ import type { Task } from '#model/lesson/document.ts'
 import { showsFlow } from '#store/session/flow.ts'
 import { taskReminderStore } from '#store/session/lessonStores.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { type MouseEvent, type ReactNode, useEffect, useMemo } from 'react'
+import { type ReactNode, useEffect, useMemo } from 'react'
 import { actionLabel } from '#ui/acting/actionLabel.ts'
 import { Button } from '#ui/widgets/Button.tsx'
 import { useApp, useBranch, useOpenPanels, useSession, useSessionShallow, useWords } from '#ui/widgets/context.ts'
+import { onSingleClick } from '#ui/widgets/doubleClick.ts'
 import { useScreenSize } from '#ui/widgets/media.ts'
 import { useScrollIntoView } from '#ui/widgets/useScrollIntoView.ts'
 import styles from './lesson.module.css'
-import { isRepeatedClick } from './LessonButtons.tsx'
 import { markNextControl } from './markControl.ts'
 import { displayedRun } from './markSubject.ts'
 import { type TaskRoute, taskRoute } from './taskRoute.ts'
@@ -60,11 +60,8 @@ function usePointAtControls(route: TaskRoute | null): void {
 function SolveButton(): ReactNode {
   const app = useApp()
   const { t } = useWords('lessons')
-  const solve = ({ detail }: MouseEvent): void => {
-    if (!isRepeatedClick(detail)) void pressNext(app)
-  }
   return (
-    <Button variant="link" className={styles.solve} onClick={solve}>
+    <Button variant="link" className={styles.solve} onClick={onSingleClick(() => pressNext(app))}>
       {t('lesson.do')}
     </Button>
   )
