@@ -3,6 +3,7 @@ import { getOrAdd, groupBy } from '#base/collections.ts'
 import { max } from 'd3'
 import { drfOrderForGrant } from '../drf/order.ts'
 import { serviceIn } from '../history/service.ts'
+import { countStepsUntil } from '../history/steps.ts'
 import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
 import type { Task } from '../history/types.ts'
 import type { PlaybackStop } from '../overview/chapter.ts'
@@ -61,7 +62,8 @@ export function planPhase(scan: Scan, phase: Bounds): PhasePlan {
   const settledMs = scan.timeOf(Math.min(visibleFromOrdinal, scan.trace.count - 1))
   const steadyFromMs = longestMs <= MAX_SHORT_TASK_MS ? settledMs + longestMs + roundMs : null
 
-  const isInPhase = ({ ordinal }: ChapterEvent): boolean => ordinal >= firstOrdinal && ordinal < end
+  const eventsInPhase = ({ events }: ChapterLog) =>
+    events.slice(countStepsUntil(events, firstOrdinal - 1), countStepsUntil(events, end - 1))
   const rows: PlannedRow[] = []
   const declined: OfferRound[] = []
   const add = (chapter: ChapterLog, plan: RowPlan): void =>
@@ -75,7 +77,7 @@ export function planPhase(scan: Scan, phase: Bounds): PhasePlan {
   for (const team of teams) {
     const chapters = scan.chapters.filter(({ workload }) => workload === team.workload)
     const shown: ChapterEvent[] = []
-    for (const event of new Set(chapters.flatMap(({ events }) => events.filter(isInPhase)))) {
+    for (const event of new Set(chapters.flatMap(eventsInPhase))) {
       if (event.kind === 'offer' && event.round?.accepts.length === 0) declined.push(event.round)
       else if (event.kind === 'offer' || (event.task && (steadyFromMs === null || !isLaunchDetail(event))))
         shown.push(event)
