@@ -1,5 +1,6 @@
 /** An instance that serves is only called "started" until its scheduler has heard TASK_RUNNING. */
 import { getOrAdd } from '#base/collections.ts'
+import { lastAtMost } from '#base/search.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { max } from 'd3'
 import { memoizePerTrace } from '../trace/perTrace.ts'
@@ -9,16 +10,24 @@ import { countStepsUntil } from './steps.ts'
 import type { ServiceStep, Task, Workload } from './types.ts'
 
 /** For each step of a workload's `service`, the highest `unreportedUntil` so far. This spares a scan of all tasks. */
-const maximaOf = memoizePerTrace(() => new WeakMap<Workload, number[]>())
+const maximaOf = memoizePerTrace(() => {
+  const byWorkload = new Map<string, number[]>()
+  const resume = (_trace: TraceStore, keptCount: number): boolean => {
+    for (const maxima of byWorkload.values()) maxima.length = lastAtMost(maxima, keptCount - 1) + 1
+    return true
+  }
+  return { byWorkload, resume }
+})
 
 /** Whether an instance serves at a record although its scheduler has yet to hear that it is running. */
 export function hasUnreportedInstance(trace: TraceStore, workload: Workload, ordinal: number): boolean {
-  const maxima = getOrAdd(maximaOf(trace), workload, () => [])
+  const maxima = getOrAdd(maximaOf(trace).byWorkload, `${workload.framework} ${workload.id}`, () => [])
   const count = countStepsUntil(workload.service, ordinal)
   for (const step of workload.service.slice(maxima.length, count)) {
     const until = unreportedUntil(trace, step)
     if (until === Infinity) return true // Not cached, because the trace may still grow.
-    maxima.push(Math.max(until, maxima.at(-1) ?? -1))
+    // With the step's own record, an entry is the last record that it depends on.
+    maxima.push(Math.max(until, step.ordinal, maxima.at(-1) ?? -1))
   }
   return (maxima[count - 1] ?? -1) > ordinal
 }

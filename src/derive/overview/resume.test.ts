@@ -1,15 +1,21 @@
 // @module-tag long
 /** `SEEDS=200` runs more seeds. */
+import { ticks } from 'd3'
 import { expect, it } from 'vitest'
 import { makeRng, nextInt } from '#base/rng.ts'
 import { withAction } from '#model/scenario/edit.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { startRun } from '#sim/simulate.ts'
+import { taskBarsOf } from '../flow/bars.ts'
+import { hasUnreportedInstance } from '../history/unreported.ts'
+import { runIndex } from '../records/runIndex.ts'
 import { historyOf } from '../history/history.ts'
 import { timelineOf } from '../waits/timeline.ts'
 import { userRun } from '#verification/truth/userRun.fixture.ts'
 import { seeds } from '#verification/truth/seeds.fixture.ts'
 import { chance, pick } from '#verification/fuzz/cluster.ts'
+import { summarizeBatchTasks } from '../why/batchTasks.ts'
+import { momentOfRecord } from '../trace/moment.ts'
 import { forkWithIndexes } from '../trace/perTrace.ts'
 import { CHECKPOINT_RECORDS } from '../trace/readerCheckpoints.ts'
 import { overviewIn, scenarioOf } from './overview.fixture.ts'
@@ -45,6 +51,10 @@ function shownAt(trace, scenario, cursor) {
     settled: overview.chaptersAt(cursor).map(({ id }) => overview.settledAt(id)),
     timeline: timelineOf({ trace, scenario }),
     steps: historyOf({ trace, scenario }).events.map(({ step }) => step),
+    unreported: historyOf({ trace, scenario }).workloads.map((workload) =>
+      workload.service.map(({ ordinal }) => hasUnreportedInstance(trace, workload, ordinal)),
+    ),
+    bars: taskBarsOf(runIndex(trace, scenario)).map((bar) => ({ ...bar, task: bar.task.id })),
   }
 }
 
@@ -74,4 +84,25 @@ it.each(SEEDS)('after edits and forks, the history and the chapters equal fresh 
     expectFresh(trace, scenario, keptCount - 1)
     if (trace !== before.trace) expectFresh(before.trace, before.scenario)
   }
+})
+
+it.each([false, true])('after an edit, a job’s finished tasks are those of the new run; forked: %s', (isForked) => {
+  const document = {
+    version: 1,
+    agents: [{ id: 'agent', count: 2, resources: 'cpus:2;mem:4096' }],
+    frameworks: [{ id: 'builds', kind: 'batch', tasks: [{ id: 'build', count: 40, cpus: 1, mem: 64, runMs: 5000 }] }],
+    untilMs: 90_000,
+  }
+  const summaries = (trace, scenario) =>
+    ticks(0, document.untilMs, 30).map((atMs) =>
+      summarizeBatchTasks(momentOfRecord({ trace, scenario }, trace.ordinalAt(atMs)), scenario.frameworks[0]),
+    )
+  let trace = new TraceStore({ isEditable: true })
+  simulateFrom(trace, scenarioOf(document), 0)
+  summaries(trace, scenarioOf(document))
+  const keptCount = trace.ordinalAt(19_999) + 1
+  const scenario = scenarioOf(withAction(document, { do: 'powerOff', agent: 'agent-1', atMs: 20_000 }))
+  if (isForked) trace = forkWithIndexes(trace, keptCount)
+  simulateFrom(trace, scenario, keptCount)
+  expect(summaries(trace, scenario)).toEqual(summaries(trace.fork(trace.count), scenario))
 })

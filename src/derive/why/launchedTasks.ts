@@ -32,7 +32,17 @@ interface Finished {
   readonly places: Map<string, number>
 }
 
-const finishedOf = memoizePerTrace(() => new Map<string, Finished>())
+const finishedOf = memoizePerTrace(() => {
+  const byKey = new Map<string, Finished>()
+  const resume = (_trace: unknown, keptCount: number): boolean => {
+    for (const { seenAt, places } of byKey.values()) {
+      seenAt.length = seenAt.findLastIndex((ordinal) => ordinal < keptCount) + 1
+      for (const [id, place] of places) if (place >= seenAt.length) places.delete(id)
+    }
+    return true
+  }
+  return { byKey, resume }
+})
 
 /** The number of a task within its job, or -1. */
 function numberIn({ id, count }: TaskSpec, taskId: string): number {
@@ -50,7 +60,7 @@ function generationAt(moment: TraceMoment, framework: string): string {
 
 /** Splits a workload's tasks into a number of finished ones, and the ids of the others that were launched. */
 function splitTasks(moment: TraceMoment, workload: Workload, key: string, isFinished: (id: string) => boolean) {
-  const { seenAt, places } = getOrAdd(finishedOf(moment.trace), key, () => ({ seenAt: [], places: new Map() }))
+  const { seenAt, places } = getOrAdd(finishedOf(moment.trace).byKey, key, () => ({ seenAt: [], places: new Map() }))
   const launchedAt = (k: number): Task | undefined =>
     (workload.tasks[k]?.acceptOrdinal ?? Infinity) <= moment.ordinal ? workload.tasks[k] : undefined
   let skipped = seenAt.findLastIndex((ordinal) => ordinal <= moment.ordinal) + 1
