@@ -6,7 +6,10 @@
  * The cursor is the user's place in the run: a virtual time (`at`), and the index (`ordinal`) of the last record
  * played, which is -1 at the start. The session is `opening` until its first records arrive.
  */
+import { historyOf } from '#derive/history/history.ts'
 import { scanOf } from '#derive/overview/overview.ts'
+import { runIndex } from '#derive/records/runIndex.ts'
+import { stateIndex } from '#derive/trace/stateIndex.ts'
 import type { Halt } from '#model/protocol.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { showsFlow } from './flow.ts'
@@ -18,6 +21,8 @@ import { isCatchingUpTo, isSimulatedPast } from './simulated.ts'
 export function makeWorkerHandlers(writer: SessionWriter): SimHandlers {
   const markFailed = (id: string): void =>
     writer.setBranch(id, { failedEpoch: writer.session.branches[id]?.epoch ?? 0 })
+  /** Flow is moving. Reading its records as they change leaves less for the task that draws them. */
+  const isInFlow = (id: string): boolean => id === writer.session.current && showsFlow(writer.session)
   return {
     onReset: (branchId, recordCount, stringCount) => {
       const branch = writer.session.branches[branchId]
@@ -25,15 +30,14 @@ export function makeWorkerHandlers(writer: SessionWriter): SimHandlers {
       // The furthest record seen must not be a deleted one. A stored branch starts empty, so nothing is deleted.
       const seen = branch.trace.count === 0 ? branch.seen : Math.min(branch.seen, recordCount - 1)
       branch.trace.truncate(recordCount, stringCount) // The records refer to a table of strings, which is cut too.
+      if (isInFlow(branchId)) rebuildIndexes(branch)
       writer.setBranch(branchId, { halted: null, seen, revision: branch.revision + 1 })
     },
     // The revision is raised by `onProgress`, which follows each chunk immediately.
     onChunk: (branchId, chunk) => {
-      const { branches, current } = writer.session
-      const branch = branches[branchId]
+      const branch = writer.session.branches[branchId]
       branch?.trace.append(chunk)
-      // Flow is moving. Reading the records here leaves less for the task that draws them.
-      if (branch && branchId === current && showsFlow(writer.session)) scanOf(branch.trace, branch.scenario)
+      if (branch && isInFlow(branchId)) scanOf(branch.trace, branch.scenario)
     },
     onProgress: (branchId, simulatedUntilMs, halted) => onProgress(writer, branchId, simulatedUntilMs, halted),
     onIssues: (branchId, issues) => {
@@ -58,6 +62,13 @@ export function makeWorkerHandlers(writer: SessionWriter): SimHandlers {
       writer.notify({ key: 'notice.stuck', params: { event: recordCount + 1, seconds: atMs / 1000 }, tone: 'error' })
     },
   }
+}
+
+/** The scan waits for the first chunk: with it, this task would be the longest after an action. */
+function rebuildIndexes(branch: Branch): void {
+  historyOf(branch)
+  runIndex(branch.trace, branch.scenario)
+  stateIndex(branch.trace)
 }
 
 /** `halted` is why the run has ended, or null while it can continue. */
