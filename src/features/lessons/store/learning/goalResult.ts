@@ -73,12 +73,18 @@ export function lastSolvedGoal({ parts }: Lesson, partIndex: number): number {
 }
 
 /** The lesson on the run of a goal's recorded solution. Null if there is none that reaches the goal. */
-export async function onSolvedRun(app: App, lesson: Lesson, goalPart: number, run: RunScenario) {
-  if (!lesson.parts[goalPart]?.goal?.solution) return null
-  const followsTask = lesson.parts.slice(0, goalPart).some(({ task }) => task)
-  const reached = followsTask ? await simulateLesson(lesson, run, goalPart) : null
-  const scenario = solvedRun(lesson, goalPart, reached?.partPositions ?? [])
-  const { fitted } = await judgeSolution(app, lesson, goalPart, scenario)
+export async function onSolvedRun(
+  app: App,
+  written: Lesson,
+  goalPart: number,
+  run: RunScenario,
+): Promise<Lesson | null> {
+  if (!written.parts[goalPart]?.goal?.solution) return null
+  const before = (await onSolvedRun(app, written, lastSolvedGoal(written, goalPart), run)) ?? written
+  const followsTask = written.parts.slice(0, goalPart).some(({ task }) => task)
+  const reached = followsTask ? await simulateLesson(before, run, goalPart) : null
+  const scenario = solvedRun(written, goalPart, reached?.partPositions ?? [])
+  const { fitted } = await judgeSolution(app, { ...before, scenario: written.scenario }, goalPart, scenario)
   return fitted && scenario && { ...fitted, scenario }
 }
 

@@ -45,8 +45,12 @@ export function solvedRun(
   for (const [part, { task }] of lesson.parts.slice(0, goalPart).entries()) {
     const stop = positions[part]?.stop
     if (!solved || !task || !stop) continue
+    // The goal's moment may follow the task's, so the solution may do the task later than this run did.
+    const isOwnCopy = (action: Action): boolean =>
+      sameJson(action, { ...task.solution, atMs: action.atMs }) &&
+      !lesson.scenario.actions?.some((other) => sameJson(other, action))
     const doesTask = (action: Action): boolean =>
-      action.do === task.solution.do && action.atMs > stop.at && action.atMs <= goalMs
+      action.do === task.solution.do && action.atMs > stop.at && (action.atMs <= goalMs || isOwnCopy(action))
     if (!solved.actions?.some(doesTask)) solved = withAction(solved, { ...task.solution, atMs: stop.at + 1 } as Action)
   }
   return solved

@@ -48,7 +48,7 @@ export async function simulateParts(app: App, original: Lesson, run: RunScenario
   const runs: (SimulatedLesson | null)[] = []
   for (const n of original.parts.keys()) {
     const isLast = n === original.parts.length - 1
-    const solved = isLast ? null : await onSolvedRun(app, lesson, n, run)
+    const solved = isLast ? null : await onSolvedRun(app, original, n, run)
     if (!solved && !isLast) continue
     const section = { ...lesson, scenario, parts: lesson.parts.slice(0, n + 1) }
     const simulated = await simulateLessonForPrint(section, app.store.getState(), run)
