@@ -11,17 +11,25 @@ import type { ServiceStep, Task, Workload } from './types.ts'
 
 /** For each step of a workload's `service`, the highest `unreportedUntil` so far. This spares a scan of all tasks. */
 const maximaOf = memoizePerTrace(() => {
-  const byWorkload = new Map<string, number[]>()
+  const byWorkload = new WeakMap<Workload, { readonly maxima: number[]; edits: number }>()
+  const keptCounts: number[] = []
   const resume = (_trace: TraceStore, keptCount: number): boolean => {
-    for (const maxima of byWorkload.values()) maxima.length = lastAtMost(maxima, keptCount - 1) + 1
+    keptCounts.push(keptCount)
     return true
   }
-  return { byWorkload, resume }
+  const get = (workload: Workload): number[] => {
+    const entry = getOrAdd(byWorkload, workload, () => ({ maxima: [], edits: keptCounts.length }))
+    for (const keptCount of keptCounts.slice(entry.edits))
+      entry.maxima.length = lastAtMost(entry.maxima, keptCount - 1) + 1
+    entry.edits = keptCounts.length
+    return entry.maxima
+  }
+  return { get, resume }
 })
 
 /** Whether an instance serves at a record although its scheduler has yet to hear that it is running. */
 export function hasUnreportedInstance(trace: TraceStore, workload: Workload, ordinal: number): boolean {
-  const maxima = getOrAdd(maximaOf(trace).byWorkload, `${workload.framework} ${workload.id}`, () => [])
+  const maxima = maximaOf(trace).get(workload)
   const count = countStepsUntil(workload.service, ordinal)
   for (const step of workload.service.slice(maxima.length, count)) {
     const until = unreportedUntil(trace, step)

@@ -3,6 +3,7 @@
 import { ticks } from 'd3'
 import { expect, it } from 'vitest'
 import { makeRng, nextInt } from '#base/rng.ts'
+import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { withAction } from '#model/scenario/edit.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { startRun } from '#sim/simulate.ts'
@@ -84,6 +85,18 @@ it.each(SEEDS)('after edits and forks, the history and the chapters equal fresh 
     expectFresh(trace, scenario, keptCount - 1)
     if (trace !== before.trace) expectFresh(before.trace, before.scenario)
   }
+})
+
+it('a view that still holds a workload from before an edit does not spoil later answers', () => {
+  const submit = (atMs) => ({ ...EDITS[0], atMs })
+  const document = { ...FIRST_APP, actions: [submit(10_000)], untilMs: 30_000 }
+  const trace = new TraceStore({ isEditable: true })
+  simulateFrom(trace, scenarioOf(document), 0)
+  const [stale] = historyOf({ trace, scenario: scenarioOf(document) }).workloads
+  const scenario = scenarioOf({ ...document, actions: [submit(5000)] })
+  simulateFrom(trace, scenario, trace.ordinalAt(4999) + 1)
+  hasUnreportedInstance(trace, stale, trace.count - 1)
+  expectFresh(trace, scenario)
 })
 
 it.each([false, true])('after an edit, a job’s finished tasks are those of the new run; forked: %s', (isForked) => {
