@@ -4,6 +4,7 @@
  * explains the wait. They return none while the scheduler itself delays the launch, since more room would not help.
  * A `FitSearch` has tested the instance on every agent, with one `AgentFit` as the result for each.
  */
+import { lastValueCache } from '#base/once.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
@@ -12,6 +13,8 @@ import { historyOf } from '../history/history.ts'
 import { hasDied, isApp, stepAt, stopDecisionOf } from '../history/steps.ts'
 import { LASTING_MS } from '../history/thresholds.ts'
 import type { Task } from '../history/types.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 import { hasStarted, isSchedulerGone, stateInMaster } from './connections.ts'
 import { agentsStartedBy } from './agentSnapshots.ts'
 import {
@@ -129,6 +132,20 @@ export function oldInstanceFacts(search: FitSearch): WhyFacts {
   return found ? { oldOn: found.snapshot.agent } : {}
 }
 
+const stoppedCacheOf = memoizePerTrace(() => ({ memoize: lastValueCache<readonly Task[]>() }))
+
+/** The apps' tasks that are told to stop anywhere in the trace, oldest first. A wait is sampled many times. */
+function stoppedAppTasks(moment: TraceMoment): readonly Task[] {
+  const { trace } = moment
+  const history = historyOf(moment)
+  return stoppedCacheOf(trace).memoize([history, trace.count, trace.pointCount], () =>
+    history.workloads
+      .filter(isApp)
+      .flatMap(({ tasks }) => tasks.filter((task) => stopDecisionOf(task, Infinity)))
+      .sort((a, b) => a.acceptOrdinal - b.acceptOrdinal),
+  )
+}
+
 /** Names other apps (`stopping`) whose overdue kills would make room on an agent (`stoppingOn`). */
 export function hangingKillFacts(search: FitSearch): WhyFacts {
   const { moment, workload, agentFits } = search
@@ -139,10 +156,7 @@ export function hangingKillFacts(search: FitSearch): WhyFacts {
     const step = stepAt(task.steps, moment.ordinal)
     return step?.state !== 'ended' && step?.state !== 'unreachable' && !hasDied(step)
   }
-  const otherApps = historyOf(moment).workloads.filter((one) => isApp(one) && one.id !== workload.appState?.id)
-  const hanging = otherApps
-    .flatMap(({ tasks }) => tasks.filter(hangs))
-    .sort((a, b) => a.acceptOrdinal - b.acceptOrdinal)
+  const hanging = stoppedAppTasks(moment).filter((task) => task.workload.id !== workload.appState?.id && hangs(task))
   const usedBy = ({ framework, id }: Task) => resourcesOf(masterTaskLookup(moment, framework)(id)?.resources ?? '')
   for (const fit of agentFits) {
     const { agent, availability } = fit.snapshot
