@@ -36,7 +36,7 @@ const ROOT_PATTERN = import.meta.dirname.replaceAll('\\', '/').replaceAll(/[$()*
  * and a getter at each use of an import. Vitest then cannot trace their imports, as `--changed` and watching need.
  */
 const PURE_LAYERS = new RegExp(
-  String.raw`^${ROOT_PATTERN}/src/(?:features/\w+/)?(?:base|model|sim|derive|analysis|content|verification|live)/.*(?<!\.test|\.fixture)\.ts$`,
+  String.raw`^${ROOT_PATTERN}/src/(?:features/\w+/)?(?:base|model|sim|facts|narration|views|analysis|content|verification|live)/.*(?<!\.test|\.fixture)\.ts$`,
 )
 
 /** The tier is an argument, because a project that extends this file does not see `--mode`. */

@@ -60,7 +60,7 @@ export const CHUNKS = [
   chunk('story', neededBy(STORY)),
   { name: 'react', test: /\/node_modules\/(react|react-dom|scheduler)\// },
   // The lab is split so that its files load side by side, and it can start while the simulator arrives (`early.js`).
-  chunk('derive', neededByEachView, (id) => id.includes('/src/derive/')),
+  chunk('views', neededByEachView, (id) => /\/src\/(facts|narration|views)\//.test(id)),
   chunk('store', neededByEachView, (id) => id.includes('/src/store/')),
   chunk('lab', neededByEachView),
   // Both views use it, but nothing else does. As a dependency, it would go to the first of them.
@@ -84,7 +84,7 @@ const COMPILED_EARLY = new Set([
   'simulator',
   'history',
   'react',
-  'derive',
+  'views',
   'store',
   'lab',
   'diagramAndPlayer',

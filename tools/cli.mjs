@@ -3,7 +3,20 @@ import path from 'node:path'
 import { ensureDeps, root, run } from './ensure.mjs'
 import { buildIfChanged } from './fingerprint.mjs'
 
-const LAYERS = ['base', 'model', 'sim', 'derive', 'content', 'analysis', 'verification', 'live', 'features', 'cli']
+const LAYERS = [
+  'base',
+  'model',
+  'sim',
+  'facts',
+  'narration',
+  'views',
+  'content',
+  'analysis',
+  'verification',
+  'live',
+  'features',
+  'cli',
+]
 const SOURCES = ['package-lock.json', 'vite.cli.config.ts', ...LAYERS.map((layer) => `src/${layer}`)]
 const folder = path.join(root, 'node_modules', '.mesoscope')
 

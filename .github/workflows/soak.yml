@@ -35,7 +35,7 @@ jobs:
           RUN_SEED: '1'
       - name: Check that today's runs end and resume correctly
         if: ${{ !cancelled() && matrix.shard == 1 }}
-        run: npx vitest run --mode all src/verification/truth/runEnd.test.ts src/derive/overview/resume.test.ts
+        run: npx vitest run --mode all src/verification/truth/runEnd.test.ts src/narration/chapters/resume.test.ts
       - name: Run today's random clusters
         if: ${{ !cancelled() && matrix.shard == 2 }}
         # Below 1,000 runs, a message that happens to be rare does not fail the command.

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
-import { RACK_RUNS } from '../../src/derive/incident/racks.fixture.ts'
-import { TWO_APP_RUNS, twoApps } from '../../src/derive/incident/twoApps.fixture.ts'
+import { RACK_RUNS } from '../../src/views/incident/racks.fixture.ts'
+import { TWO_APP_RUNS, twoApps } from '../../src/views/incident/twoApps.fixture.ts'
 import { axeOn, violationsOf } from '../pages/axe.ts'
 import type { Mesoscope } from '../pages/mesoscope.ts'
 import { Overview } from '../pages/overview.ts'

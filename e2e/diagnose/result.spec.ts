@@ -1,6 +1,6 @@
 /** The layout of a result. `ui/acting/results.test.ts` checks what results say. */
 import { deflateRawSync } from 'node:zlib'
-import { RACK_RUNS } from '#derive/incident/racks.fixture.ts'
+import { RACK_RUNS } from '#views/incident/racks.fixture.ts'
 import { Overview } from '../pages/overview.ts'
 import { expect, test } from '../test.ts'
 

@@ -1,7 +1,7 @@
 import { INCIDENT_LESSONS } from '#features/lessons/content/gallery/lessons.ts'
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import { loadLessons } from '#features/lessons/content/lessons/index.ts'
-import { predictionsJudgedAt } from '#features/lessons/derive/questions.ts'
+import { predictionsJudgedAt } from '#features/lessons/facts/questions.ts'
 import { type HasSubjects, subjectsOf } from '#model/lesson/document.ts'
 import type { Locator, Page } from '@playwright/test'
 import { nightlyIf } from '../nightly.ts'

@@ -1,5 +1,5 @@
 import { deflateRawSync } from 'node:zlib'
-import { runOf } from '#derive/diagram/diagram.fixture.ts'
+import { runOf } from '#views/diagram/diagram.fixture.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { Locator } from '@playwright/test'
 import { nightlyIf } from '../nightly.ts'

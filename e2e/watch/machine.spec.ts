@@ -1,5 +1,5 @@
 import { createActor } from 'xstate'
-import { machineFromCode } from '../../src/derive/charts/xstateCode.fixture.ts'
+import { machineFromCode } from '../../src/views/charts/xstateCode.fixture.ts'
 import { expect, test } from '../test.ts'
 
 test.use({

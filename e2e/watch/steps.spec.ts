@@ -1,9 +1,9 @@
 /** The caption explains the marked row, and its box has room for that. */
 import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
-import { runOf, WORDS } from '#derive/diagram/diagram.fixture.ts'
-import type { Step } from '#derive/steps/step.ts'
-import { DEPTHS, stepThrough } from '#derive/steps/steps.fixture.ts'
+import { runOf, WORDS } from '#views/diagram/diagram.fixture.ts'
+import type { Step } from '#views/steps/step.ts'
+import { DEPTHS, stepThrough } from '#views/steps/steps.fixture.ts'
 import { nightlyIf } from '../nightly.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { Overview } from '../pages/overview.ts'

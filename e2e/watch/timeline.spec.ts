@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { CUT_OFF, FAILED_UPGRADE } from '../../src/derive/timeline/stories.fixture.ts'
+import { CUT_OFF, FAILED_UPGRADE } from '../../src/views/timeline/stories.fixture.ts'
 import { axeOn, violationsOf } from '../pages/axe.ts'
 import type { Mesoscope } from '../pages/mesoscope.ts'
 import { PHONE } from '../pages/windows.ts'

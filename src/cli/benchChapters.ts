@@ -5,12 +5,12 @@
 import { median } from '#base/collections.ts'
 import { wordsFor } from '#content/locales/allLanguages.ts'
 import { dataCentre } from '#content/scenarios/large.ts'
-import { overviewOf } from '#derive/overview/overview.ts'
+import { overviewOf } from '#narration/chapters/overview.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { simulate } from '#sim/simulate.ts'
 import { type BenchRow, processorMs, rowMaker } from './bench.ts'
 import { parseScenarioOrFail } from './scenario.ts'
-import { historyOf } from '#derive/history/history.ts'
+import { historyOf } from '#facts/history/history.ts'
 
 const REPETITIONS = 5
 const STEPS = 40

@@ -1,8 +1,8 @@
 /** Benchmarks whole runs of built-in scenarios and of large clusters: number of records, time and memory. */
 import { assert } from '#base/assert.ts'
 import { BUILT_IN, SCENARIOS } from '#content/scenarios/index.ts'
-import { componentsOf } from '#derive/trace/components.ts'
-import { TextLog } from '#derive/text/text.ts'
+import { componentsOf } from '#facts/trace/components.ts'
+import { TextLog } from '#narration/text/text.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { calibration } from '#sim/allocator/bench.ts'

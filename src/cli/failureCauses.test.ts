@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import { wordsFor } from '#content/locales/allLanguages.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
-import { failureSentences } from '#derive/text/failureText.ts'
+import { failureSentences } from '#narration/text/failureText.ts'
 import { shellForEach } from './shell.fixture.ts'
 
 const shell = shellForEach()

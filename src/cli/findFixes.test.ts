@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { explain } from '#derive/why/explain.ts'
+import { explain } from '#facts/why/explain.ts'
 import { searchFixes } from '#analysis/why/fixes.ts'
 import { cluster, momentOf, submit } from '#analysis/why/incidents.fixture.ts'
 import { searchUntil } from './findFixes.ts'

@@ -4,7 +4,7 @@
  */
 import { wordsFor } from '#content/locales/allLanguages.ts'
 import { warningText } from '#content/locales/warningText.ts'
-import { logChapters, mainChapter } from '#features/logs/derive/cases.ts'
+import { logChapters, mainChapter } from '#features/logs/narration/cases.ts'
 import { LogCollector } from '#features/logs/model/collector.ts'
 import { adviceForDeviations } from '#model/import/advice.ts'
 import { lineNumberAt } from '#model/import/places.ts'

@@ -1,7 +1,7 @@
 /** Sequence diagram labels for `--lang`. The "figure" is the DC/OS documentation's numbered diagram of a launch. */
 import { loadWords } from '#content/locales/index.ts'
 import type { Lang } from '#content/locales/words.ts'
-import type { Participant } from '#derive/text/participants.ts'
+import type { Participant } from '#narration/text/participants.ts'
 import { stepLabel } from '#model/messages/catalogue.ts'
 
 export interface TranslatedLabels {

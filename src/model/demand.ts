@@ -1,6 +1,6 @@
 /**
  * What one instance needs (its demand), and the needs that some resources of an agent do not meet (misfits). The
- * simulated Marathon decides on offers with this code, and `derive/why` applies it to agents that were not offered.
+ * simulated Marathon decides on offers with this code, and `facts/why` applies it to agents that were not offered.
  * Source: ResourceMatcher.scala.
  */
 import type { Misfit } from './explanation.ts'

@@ -1,4 +1,4 @@
-/** The figures of an app's service in a period. `derive/history/service.ts` counts them, and `explain` prints them. */
+/** The figures of an app's service in a period. `facts/history/service.ts` counts them, and `explain` prints them. */
 
 /** A period with fewer serving instances. `toMs` is null if it lasts as far as the run was simulated. */
 export interface ServicePeriod {

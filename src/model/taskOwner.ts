@@ -1,6 +1,6 @@
 /**
  * The app, pod or BCS process that an id belongs to. Only Marathon and BCS put it into their ids; for a task of any
- * framework, use `derive/history`. Source: docs/reference/marathon.md#names, docs/reference/bcs.md#ids.
+ * framework, use `facts/history`. Source: docs/reference/marathon.md#names, docs/reference/bcs.md#ids.
  */
 import { appOfSafePath, parsePodTaskId, parseTaskId, type TaskName } from './marathon/ids.ts'
 import type { FrameworkSpec } from './scenario/types.ts'

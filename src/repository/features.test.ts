@@ -41,7 +41,7 @@ const IMPORTERS = {
 }
 
 /** The layers of a feature that the compiler's projects include. */
-const LAYERS = ['model', 'derive', 'analysis', 'content', 'worker', 'store', 'ui', 'cli']
+const LAYERS = ['model', 'facts', 'narration', 'views', 'analysis', 'content', 'worker', 'store', 'ui', 'cli']
 
 describe('the features', () => {
   const imports = SOURCE_FILES.map((file) => ({ file, imported: importsOf(file) }))

@@ -21,7 +21,7 @@ function firstScreenFiles(): Set<string> {
 }
 
 it('the first screen loads none of the export code', () => {
-  const exports = /^(derive\/figure|ui\/pictures|features\/lessons\/ui\/handout)\/|diagramSyntax/
+  const exports = /^(views\/figure|ui\/pictures|features\/lessons\/ui\/handout)\/|diagramSyntax/
   expect([...firstScreenFiles()].filter((file) => exports.test(file))).toEqual([])
 })
 

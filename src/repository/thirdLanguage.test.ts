@@ -16,7 +16,7 @@ import { loadDictionary } from '#content/locales/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { QUOTA } from '#features/lessons/content/lessons/quota.ts'
-import { partTextFormatter } from '#features/lessons/derive/placeholders.ts'
+import { partTextFormatter } from '#features/lessons/views/placeholders.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { titleOf } from '#store/links/builtIn.ts'
 
@@ -37,7 +37,9 @@ it('a language that is added as docs/extending.md says reaches lessons, challeng
   const at = (file: string): string => path.join(root, file)
   const edit = (file: string, from: string | RegExp, to: string): void =>
     writeFileSync(at(file), readFileSync(at(file), 'utf8').replace(from, to))
-  const layers = ['base', 'model', 'content', 'derive', 'features/lessons', 'store'].map((layer) => `src/${layer}`)
+  const layers = ['base', 'model', 'content', 'facts', 'narration', 'views', 'features/lessons', 'store'].map(
+    (layer) => `src/${layer}`,
+  )
   for (const file of ['package.json', 'tools/texts.mjs', ...layers])
     cpSync(path.join(repository, file), at(file), { recursive: true, filter: (one) => !one.endsWith('tsconfig.json') })
   symlinkSync(path.join(repository, 'node_modules'), at('node_modules'), 'junction')

@@ -1,6 +1,6 @@
 /** Small clusters of each kind of framework, and their runs as lines, for tests of actions. */
 import { bcsCluster, gameProcess } from '#content/scenarios/bcs.ts'
-import { traceText } from '#derive/text/text.ts'
+import { traceText } from '#narration/text/text.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from './simulate.ts'

@@ -1,9 +1,9 @@
 /** However openings, edits, playback, storage and the worker interleave, the address gives the screen. */
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
-import { anchorsOf, withAnchors } from '#derive/loss/anchors.ts'
-import { runIndex } from '#derive/records/runIndex.ts'
-import { canBeLost, lossOf } from '#derive/recovery/messages.ts'
+import { anchorsOf, withAnchors } from '#views/loss/anchors.ts'
+import { runIndex } from '#facts/records/runIndex.ts'
+import { canBeLost, lossOf } from '#facts/recovery/messages.ts'
 import type { LossAnswer } from '#model/loss.ts'
 import { findAgent, withAgent, withResource } from '#model/scenario/agentEdits.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'

@@ -1,5 +1,5 @@
-import { runOf } from '#derive/diagram/diagram.fixture.ts'
-import { nthOffer } from '#derive/trace/offers.ts'
+import { runOf } from '#views/diagram/diagram.fixture.ts'
+import { nthOffer } from '#facts/trace/offers.ts'
 import type { ShrinkAnswer, TrialsAnswer } from '#features/sweep/model/answers.ts'
 import type { Question, Reply } from '#model/questions.ts'
 import { describe, expect, it } from 'vitest'

@@ -1,7 +1,7 @@
 // @module-tag long
-import { runOf, WORDS } from '#derive/diagram/diagram.fixture.ts'
-import { findResult } from '#derive/moment/findResult.ts'
-import { DEFAULT_VIEW } from '#derive/view.ts'
+import { runOf, WORDS } from '#views/diagram/diagram.fixture.ts'
+import { findResult } from '#views/moment/findResult.ts'
+import { DEFAULT_VIEW } from '#facts/settings/view.ts'
 import { expect, it } from 'vitest'
 import { launchIn } from './ask.fixture.ts'
 import { APP } from './launches.fixture.ts'

@@ -1,7 +1,7 @@
 // @module-tag long
 /** Checks the answers against whole runs, in which Marathon's own event marks the completion. */
 import { makeRng, nextInt } from '#base/rng.ts'
-import { scenarioOf } from '#derive/overview/overview.fixture.ts'
+import { scenarioOf } from '#narration/chapters/overview.fixture.ts'
 import { LOSS_HORIZON_MS, type RepairKind } from '#model/loss.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { simulate } from '#sim/simulate.ts'

@@ -1,6 +1,6 @@
 // @module-tag long
-import { overviewOfRun } from '#derive/overview/overview.fixture.ts'
-import { summaryLines } from '#derive/overview/summary.ts'
+import { overviewOfRun } from '#narration/chapters/overview.fixture.ts'
+import { summaryLines } from '#narration/chapters/summary.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { describe, expect, it } from 'vitest'
 import { launchIn } from './ask.fixture.ts'

@@ -2,11 +2,11 @@
  * Answers "what if this message were lost?" from two runs without the later actions, with and without the message.
  * All runs resume at one checkpoint before the first message, and stop at their result.
  */
-import { runIndex } from '#derive/records/runIndex.ts'
-import { completionOf, taskRecordsOf } from '#derive/recovery/completion.ts'
-import { ANSWER_WITHIN_MS, lossEffectsAt } from '#derive/recovery/effects.ts'
-import { findMessage, isLost } from '#derive/recovery/messages.ts'
-import { repairOf } from '#derive/recovery/repair.ts'
+import { runIndex } from '#facts/records/runIndex.ts'
+import { completionOf, taskRecordsOf } from '#facts/recovery/completion.ts'
+import { ANSWER_WITHIN_MS, lossEffectsAt } from '#facts/recovery/effects.ts'
+import { findMessage, isLost } from '#facts/recovery/messages.ts'
+import { repairOf } from '#facts/recovery/repair.ts'
 import {
   actionsWithLoss,
   JITTER_MS,

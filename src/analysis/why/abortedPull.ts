@@ -2,11 +2,11 @@
  * Mesos kills `docker pull` when a launch times out (docker.cpp), but in the simulator the download goes on. A real
  * agent gets as far only if Docker keeps the layers, so a statement that rests on such a pull must say so.
  */
-import { endMsOfWait } from '#derive/history/downloads.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { tasksUntil } from '#derive/history/steps.ts'
-import type { Task } from '#derive/history/types.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import { endMsOfWait } from '#facts/history/downloads.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { tasksUntil } from '#facts/history/steps.ts'
+import type { Task } from '#facts/history/types.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import type { Subject } from '#model/explanation.ts'
 import { failureKind } from '#model/failureKind.ts'
 

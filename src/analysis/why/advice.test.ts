@@ -1,8 +1,8 @@
 // @module-tag long
 import { wordsFor } from '#content/locales/allLanguages.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { serviceOutagesOf } from '#derive/history/service.ts'
-import { explanationLines } from '#derive/overview/explanation.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { serviceOutagesOf } from '#facts/history/service.ts'
+import { explanationLines } from '#narration/chapters/explanation.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import { applyPatch } from '#model/patch.ts'
 import { describe, expect, it } from 'vitest'

@@ -2,7 +2,7 @@
 import { en } from '#content/locales/en/index.ts'
 import { type Lang, makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
-import { explanationLines } from '#derive/overview/explanation.ts'
+import { explanationLines } from '#narration/chapters/explanation.ts'
 import type { Subject } from '#model/explanation.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { FULL_BUDGET } from './budget.ts'

@@ -4,9 +4,9 @@
  * `improvement.ts` confirms a period.
  */
 import { lastAtMost } from '#base/search.ts'
-import { servingCountsAt } from '#derive/trace/seriesIndex.ts'
-import { isBeingDeleted, type PendingWorkload } from '#derive/why/pendingWorkload.ts'
-import { registrationAt } from '#derive/why/registrations.ts'
+import { servingCountsAt } from '#facts/trace/seriesIndex.ts'
+import { isBeingDeleted, type PendingWorkload } from '#facts/why/pendingWorkload.ts'
+import { registrationAt } from '#facts/why/registrations.ts'
 import type { Subject } from '#model/explanation.ts'
 import { appSeries, taskSeries, type TaskPoint } from '#model/trace/series.ts'
 import type { Replay } from './replay.ts'

@@ -3,9 +3,9 @@
  * skip all other times. `wait` describes that app or framework at the moment that the user asks about.
  */
 import { lastAtMost } from '#base/search.ts'
-import { historyOf } from '#derive/history/history.ts'
-import type { Owner } from '#derive/trace/owners.ts'
-import { servingCountsAt } from '#derive/trace/seriesIndex.ts'
+import { historyOf } from '#facts/history/history.ts'
+import type { Owner } from '#facts/trace/owners.ts'
+import { servingCountsAt } from '#facts/trace/seriesIndex.ts'
 import type { Subject } from '#model/explanation.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'

@@ -1,10 +1,10 @@
 /** The counts by which waiting and every fix are judged, for apps and frameworks alike. */
-import type { CensusRow } from '#derive/history/census.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
-import { agentsOutOfReach } from '#derive/why/connections.ts'
-import { pendingWorkloadOf } from '#derive/why/explain.ts'
-import { censusOf } from '#derive/why/instanceFindings.ts'
-import type { PendingWorkload } from '#derive/why/pendingWorkload.ts'
+import type { CensusRow } from '#facts/history/census.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
+import { agentsOutOfReach } from '#facts/why/connections.ts'
+import { pendingWorkloadOf } from '#facts/why/explain.ts'
+import { censusOf } from '#facts/why/instanceFindings.ts'
+import type { PendingWorkload } from '#facts/why/pendingWorkload.ts'
 import type { Subject } from '#model/explanation.ts'
 
 /** `unready` counts if the scheduler does not wait for that check, as BCS does not for the first health check. */

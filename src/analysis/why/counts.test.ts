@@ -1,7 +1,7 @@
 /** Runs in which the scheduler's list differs from the instances that really serve, now or in a forecast. */
 import { readFileSync } from 'node:fs'
-import { cluster, read } from '#derive/overview/chapters.fixture.ts'
-import { summaryLines } from '#derive/overview/summary.ts'
+import { cluster, read } from '#narration/chapters/chapters.fixture.ts'
+import { summaryLines } from '#narration/chapters/summary.ts'
 import type { Subject } from '#model/explanation.ts'
 import { describe, expect, it } from 'vitest'
 import { answerAt, ONLY_NEXT } from './answer.fixture.ts'

@@ -1,6 +1,6 @@
 /** Follows a trial to its end, and compares the ends of two trials. Waiting and every fix are measured in this way. */
 import { partitionPoint } from '#base/search.ts'
-import { durationOf, serviceIn, summarize } from '#derive/history/service.ts'
+import { durationOf, serviceIn, summarize } from '#facts/history/service.ts'
 import { MAX_EVENTS, MAX_EVENTS_PER_RUN } from './budget.ts'
 import { workloadsOf } from './displaced.ts'
 import { isFixedAt } from './improvement.ts'

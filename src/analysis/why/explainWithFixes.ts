@@ -1,8 +1,8 @@
 /** Answers why an app or a framework (the subject) waits, and which changes help. Used by the CLI and the library. */
 import { processIdOf } from '#model/bcs/processIds.ts'
-import { explain } from '#derive/why/explain.ts'
-import { countFailedInDump } from '#derive/why/reported.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import { explain } from '#facts/why/explain.ts'
+import { countFailedInDump } from '#facts/why/reported.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Explanation, Findings, Subject } from '#model/explanation.ts'
 import type { Remedies } from '#model/fixes.ts'

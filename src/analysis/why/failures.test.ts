@@ -1,6 +1,6 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest'
-import { explain } from '#derive/why/explain.ts'
+import { explain } from '#facts/why/explain.ts'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { applyPatch } from '#model/patch.ts'
 import { cluster, explainWithShortForecast, momentOf, submit } from './incidents.fixture.ts'

@@ -6,11 +6,11 @@ import {
   serviceSince,
   serviceSpansOf,
   summarize,
-} from '#derive/history/service.ts'
-import { workloadOwner } from '#derive/history/steps.ts'
-import type { Workload } from '#derive/history/types.ts'
-import { appKeys } from '#derive/trace/appName.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+} from '#facts/history/service.ts'
+import { workloadOwner } from '#facts/history/steps.ts'
+import type { Workload } from '#facts/history/types.ts'
+import { appKeys } from '#facts/trace/appName.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import type { Harm, Price } from '#model/fixes.ts'
 import { affectedOwners, type Comparison, type Displaced, isSameOwner, workloadsOf } from './displaced.ts'
 import { harmTo, isClearlyLonger, lossIn, type LostService, NO_LOSS, volumesLostAfter } from './harm.ts'

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { explain } from '#derive/why/explain.ts'
+import { explain } from '#facts/why/explain.ts'
 import { cluster, explainAt as explained, momentOf, submit } from './incidents.fixture.ts'
 
 const HELD = cluster(

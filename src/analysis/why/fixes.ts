@@ -16,7 +16,7 @@
  * nothing or the result so far.
  */
 import { runToCompletion } from '#base/steps.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import type { Explanation, Why } from '#model/explanation.ts'
 import type { Remedies } from '#model/fixes.ts'
 import { SAME_EVENT_MS } from '#model/next.ts'

@@ -6,8 +6,8 @@
  * A run with a `Focus` is faster, because it records little else than one app. The generators yield between slices of
  * the simulation, so that the caller stays responsive.
  */
-import { explain } from '#derive/why/explain.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import { explain } from '#facts/why/explain.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'

@@ -1,9 +1,9 @@
 // @module-tag long
 /** Runs whose harm is easy to leave out of a forecast, a fix or a summary. */
 import { readFileSync } from 'node:fs'
-import { overviewOfRun } from '#derive/overview/overview.fixture.ts'
-import { summaryLines } from '#derive/overview/summary.ts'
-import { foreseesNewHarm } from '#derive/text/nextText.ts'
+import { overviewOfRun } from '#narration/chapters/overview.fixture.ts'
+import { summaryLines } from '#narration/chapters/summary.ts'
+import { foreseesNewHarm } from '#narration/text/nextText.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { expect, it } from 'vitest'
 import { answerAt } from './answer.fixture.ts'

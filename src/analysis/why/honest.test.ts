@@ -1,7 +1,7 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest'
 import { wordsFor } from '#content/locales/allLanguages.ts'
-import { explanationLines } from '#derive/overview/explanation.ts'
+import { explanationLines } from '#narration/chapters/explanation.ts'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import type { Subject } from '#model/explanation.ts'

@@ -13,12 +13,12 @@
  * 3. `improvementStart` searches that period for the first millisecond of the improvement.
  */
 import { partitionPoint } from '#base/search.ts'
-import { knownEnd } from '#derive/history/endedTasks.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { isSchedulerGone } from '#derive/why/connections.ts'
-import { isWaiting } from '#derive/why/instances.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
-import { isBeingDeleted, type PendingWorkload } from '#derive/why/pendingWorkload.ts'
+import { knownEnd } from '#facts/history/endedTasks.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { isSchedulerGone } from '#facts/why/connections.ts'
+import { isWaiting } from '#facts/why/instances.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
+import { isBeingDeleted, type PendingWorkload } from '#facts/why/pendingWorkload.ts'
 import { confirmedWorkloadOf } from './confirmedWorkload.ts'
 import type { Replay } from './replay.ts'
 import { appPeriods, batchPeriods, type Baseline, type Period, lastRecordMs } from './betterCounts.ts'

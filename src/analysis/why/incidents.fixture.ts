@@ -1,12 +1,12 @@
 /** Clusters with a waiting app, one for each reason. Based on public incidents; agents have Mesos' default ports. */
-import { explain } from '#derive/why/explain.ts'
+import { explain } from '#facts/why/explain.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { Fix } from '#model/fixes.ts'
 import type { Subject } from '#model/explanation.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import { budgetOf } from './budget.ts'
 import { explainWithFixes } from './explainWithFixes.ts'
 

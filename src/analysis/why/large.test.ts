@@ -1,7 +1,7 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest'
 import { runToCompletion } from '#base/steps.ts'
-import { explain } from '#derive/why/explain.ts'
+import { explain } from '#facts/why/explain.ts'
 import { applyPatch } from '#model/patch.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { jsonLine } from '#model/trace/decode.ts'

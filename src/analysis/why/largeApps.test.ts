@@ -1,7 +1,7 @@
 // @module-tag long
 /** Above 100 instances, a scheduler logs the changes of its list. The answers must count every instance. */
-import { act, cluster, read, submit } from '#derive/overview/chapters.fixture.ts'
-import { explain } from '#derive/why/explain.ts'
+import { act, cluster, read, submit } from '#narration/chapters/chapters.fixture.ts'
+import { explain } from '#facts/why/explain.ts'
 import { describe, expect, it } from 'vitest'
 
 const unreachableStrategy = { inactiveAfterSeconds: 300, expungeAfterSeconds: 600 }

@@ -2,10 +2,10 @@
  * A repair can come after the last ping was lost, but before its timeout. Only a pong resets the count of missed pings,
  * so the master then marks the agent unreachable although it is back. Source: master.cpp, SlaveObserver.
  */
-import { historyOf } from '#derive/history/history.ts'
-import { isAlive } from '#derive/history/instances.ts'
-import { stepAt } from '#derive/history/steps.ts'
-import type { Component, Task } from '#derive/history/types.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { isAlive } from '#facts/history/instances.ts'
+import { stepAt } from '#facts/history/steps.ts'
+import type { Component, Task } from '#facts/history/types.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import type { Baseline } from './betterCounts.ts'
 import type { Replay } from './replay.ts'

@@ -1,5 +1,5 @@
 /** Finds what the scenario's own actions after the question do to the subject's app. */
-import { serviceDifferences } from '#derive/history/serviceDifference.ts'
+import { serviceDifferences } from '#facts/history/serviceDifference.ts'
 import type { Harm, Remedies } from '#model/fixes.ts'
 import { MAX_EVENTS_PER_RUN } from './budget.ts'
 import { harmsIn, isClearlyLonger } from './harm.ts'

@@ -1,8 +1,8 @@
 // @module-tag long
 /** Runs in which a small cause could hide a large one, or a fix or a forecast could leave out what matters. */
 import { readFileSync } from 'node:fs'
-import { historyOf } from '#derive/history/history.ts'
-import { explain } from '#derive/why/explain.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { explain } from '#facts/why/explain.ts'
 import { describe, expect, it } from 'vitest'
 import { answerAt } from './answer.fixture.ts'
 import { FULL_BUDGET } from './budget.ts'
@@ -16,7 +16,7 @@ const WEB = { app: '/web' }
 
 const read = (name: string, folder = '.') =>
   JSON.parse(readFileSync(new URL(`${folder}/__cases__/statements/${name}.json`, import.meta.url), 'utf8'))
-const shared = (name: string) => read(name, '../../derive/overview')
+const shared = (name: string) => read(name, '../../narration/chapters')
 const web = (app = {}, atMs = 2000) => submit(atMs, { id: '/web', cpus: 1, ...app })
 
 function answer(document, seconds: number, subject = WEB, budget = CAUSE) {

@@ -1,6 +1,6 @@
 // @module-tag long
 import { wordsFor } from '#content/locales/allLanguages.ts'
-import { explanationLines } from '#derive/overview/explanation.ts'
+import { explanationLines } from '#narration/chapters/explanation.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { describe, expect, it } from 'vitest'
 import { FULL_BUDGET } from './budget.ts'

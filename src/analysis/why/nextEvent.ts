@@ -4,11 +4,11 @@
  * The user asks at 60 s why the app waits, and gets a diagnosis: a code (`why`), such as `Backoff`, with details
  * (`facts`). The caller simulates on, and finds that this diagnosis holds until 75 s. We find out what happened then.
  */
-import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
-import { stateInMaster } from '#derive/why/connections.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
-import { type Diagnosis, diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
-import { isServing, taskHistoryStepAt } from '#derive/why/taskReality.ts'
+import { agentsStartedBy } from '#facts/why/agentSnapshots.ts'
+import { stateInMaster } from '#facts/why/connections.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
+import { type Diagnosis, diagnose, pendingWorkloadOf } from '#facts/why/explain.ts'
+import { isServing, taskHistoryStepAt } from '#facts/why/taskReality.ts'
 import type { Next, NextEvent } from '#model/next.ts'
 import type { Explanation } from '#model/explanation.ts'
 

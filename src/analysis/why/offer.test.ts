@@ -1,4 +1,4 @@
-import { offersUntil } from '#derive/trace/offers.ts'
+import { offersUntil } from '#facts/trace/offers.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { describe, expect, it } from 'vitest'
 import { runOf } from './incidents.fixture.ts'

@@ -3,9 +3,9 @@
  * records its grants, which become offers, and its refusals: the reasons for which it skipped an agent for a framework.
  * An offer's `origin` describes its grant. Source: docs/reference/mesos.md#allocation-round, #fair-shares.
  */
-import { drfOrderForGrant } from '#derive/drf/order.ts'
-import { findOffer } from '#derive/trace/offers.ts'
-import { agentsAt } from '#derive/trace/seriesIndex.ts'
+import { drfOrderForGrant } from '#facts/drf/order.ts'
+import { findOffer } from '#facts/trace/offers.ts'
+import { agentsAt } from '#facts/trace/seriesIndex.ts'
 import type { WhyAgent, WhyFramework, WhyOffer } from '#model/offerExplanations.ts'
 import type { AllocationRecord, Grant } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'

@@ -2,7 +2,7 @@
 /** An answer leads with the outcome, names only what lasts, and proposes nothing harmful without saying so. */
 import { readFileSync } from 'node:fs'
 import { wordsFor } from '#content/locales/allLanguages.ts'
-import { explanationLines } from '#derive/overview/explanation.ts'
+import { explanationLines } from '#narration/chapters/explanation.ts'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { describe, expect, it } from 'vitest'
 import { answerAt } from './answer.fixture.ts'
@@ -88,7 +88,7 @@ describe('the cause', () => {
   })
 
   it('counts failures beside their own cause', () => {
-    const { en, failures } = answerAt(read('failure-count', '../../derive/overview'), 60, WEB, NO_SEARCH)
+    const { en, failures } = answerAt(read('failure-count', '../../narration/chapters'), 60, WEB, NO_SEARCH)
     expect(failures).toMatchObject({ kind: 'health', count: 6, rejectedRelaunches: 2 })
     expect(en).toMatch(
       /It failed 4 times. The last time, the container app did not pass its health check.*2 relaunches/,

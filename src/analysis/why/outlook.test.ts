@@ -46,6 +46,6 @@ it('an agent behind a repaired link is only marked unreachable', () => {
 })
 
 it('an agent is ruled out by its own constraint', () => {
-  const { en } = answerAt(read('both-constraints', '../../derive/overview'), 40, { app: '/pin' })
+  const { en } = answerAt(read('both-constraints', '../../narration/chapters'), 40, { app: '/pin' })
   expect(en).toContain('is ruled out by the constraint zone:LIKE:b|c.')
 })

@@ -1,16 +1,18 @@
 /** Runs in which a request is easily told as an event, two moments as one, or one instance as several. */
 import { readFileSync } from 'node:fs'
-import { historyOf } from '#derive/history/history.ts'
-import { serviceIn, summarize } from '#derive/history/service.ts'
-import { act, cluster, read, submit } from '#derive/overview/chapters.fixture.ts'
-import { violations } from '#derive/overview/laws.fixture.ts'
-import { summaryLines } from '#derive/overview/summary.ts'
-import { timelineOf } from '#derive/waits/timeline.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { serviceIn, summarize } from '#facts/history/service.ts'
+import { act, cluster, read, submit } from '#narration/chapters/chapters.fixture.ts'
+import { violations } from '#narration/chapters/laws.fixture.ts'
+import { summaryLines } from '#narration/chapters/summary.ts'
+import { timelineOf } from '#facts/waits/timeline.ts'
 import { expect, it } from 'vitest'
 import { answerAt, ONLY_NEXT } from './answer.fixture.ts'
 
 const documentOf = (name: string) =>
-  JSON.parse(readFileSync(new URL(`../../derive/overview/__cases__/statements/${name}.json`, import.meta.url), 'utf8'))
+  JSON.parse(
+    readFileSync(new URL(`../../narration/chapters/__cases__/statements/${name}.json`, import.meta.url), 'utf8'),
+  )
 const plain = (lines: readonly string[]): string => lines.join('\n').replaceAll('\u00a0', ' ')
 const summaryOf = ({ overview, end }: ReturnType<typeof read>): string => plain(summaryLines(overview, end, ' '))
 

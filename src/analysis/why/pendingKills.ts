@@ -1,8 +1,8 @@
 /** A repair can bring back an instance whose kill was lost. It counts again, but only until Marathon repeats the kill. */
-import { historyOf } from '#derive/history/history.ts'
-import { reallyServes } from '#derive/history/service.ts'
-import { stepAt } from '#derive/history/steps.ts'
-import type { EndCause, Task } from '#derive/history/types.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { reallyServes } from '#facts/history/service.ts'
+import { stepAt } from '#facts/history/steps.ts'
+import type { EndCause, Task } from '#facts/history/types.ts'
 import { workloadsOf } from './displaced.ts'
 import type { Plan } from './plan.ts'
 import type { Trial } from './trial.ts'

@@ -1,8 +1,8 @@
 /** Forecasts, fixes and summaries state the periods in which an app lacks instances. */
 import { readFileSync } from 'node:fs'
 import { wordsFor } from '#content/locales/allLanguages.ts'
-import { overviewOfRun } from '#derive/overview/overview.fixture.ts'
-import { summaryLines } from '#derive/overview/summary.ts'
+import { overviewOfRun } from '#narration/chapters/overview.fixture.ts'
+import { summaryLines } from '#narration/chapters/summary.ts'
 import { expect, it } from 'vitest'
 import { answerAt } from './answer.fixture.ts'
 import { FULL_BUDGET } from './budget.ts'

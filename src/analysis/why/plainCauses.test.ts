@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { overviewOfRun } from '#derive/overview/overview.fixture.ts'
+import { overviewOfRun } from '#narration/chapters/overview.fixture.ts'
 import { answerAt } from './answer.fixture.ts'
 import { FULL_BUDGET } from './budget.ts'
 import { unknownSubject } from './explainWithFixes.ts'

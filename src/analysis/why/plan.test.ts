@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { runToCompletion } from '#base/steps.ts'
-import { explain } from '#derive/why/explain.ts'
+import { explain } from '#facts/why/explain.ts'
 import { FULL_BUDGET } from './budget.ts'
 import { actionsRefusedByLock } from './changes/locked.ts'
 import { explainWithFixes } from './explainWithFixes.ts'

@@ -6,10 +6,10 @@
  * `moment` is the point of the run that the user asks about, and `explanation` gives the cause (`why`) of the wait.
  * A workload is what a scheduler has yet to launch: the instances of an app (it then has `appState`), or batch tasks.
  */
-import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { Owner } from '#derive/trace/owners.ts'
-import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
-import { emptyWorkloadOf, type PendingWorkload } from '#derive/why/pendingWorkload.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
+import type { Owner } from '#facts/trace/owners.ts'
+import { explain, pendingWorkloadOf } from '#facts/why/explain.ts'
+import { emptyWorkloadOf, type PendingWorkload } from '#facts/why/pendingWorkload.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'

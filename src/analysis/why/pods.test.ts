@@ -1,6 +1,6 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest'
-import { explain } from '#derive/why/explain.ts'
+import { explain } from '#facts/why/explain.ts'
 import { FULL_BUDGET } from './budget.ts'
 import { explainWithFixes } from './explainWithFixes.ts'
 import { cluster, explainWithShortForecast, momentOf } from './incidents.fixture.ts'

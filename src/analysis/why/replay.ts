@@ -1,5 +1,5 @@
 /** A simulation that can be advanced in steps, forked and resumed, for every question that needs a further run. */
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'

@@ -1,6 +1,6 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest'
-import { explain } from '#derive/why/explain.ts'
+import { explain } from '#facts/why/explain.ts'
 import { explainWithShortForecast, momentOf, runningWith } from './incidents.fixture.ts'
 import { AWAY } from './retold/away.fixture.ts'
 import { LIFE } from './retold/life.fixture.ts'

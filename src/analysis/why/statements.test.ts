@@ -1,9 +1,9 @@
 // @module-tag long
 /** Runs in which a time, a count or a reason is easily taken from the wrong place. */
 import { readFileSync } from 'node:fs'
-import { read as readChapters } from '#derive/overview/chapters.fixture.ts'
-import { summaryLines } from '#derive/overview/summary.ts'
-import { explain } from '#derive/why/explain.ts'
+import { read as readChapters } from '#narration/chapters/chapters.fixture.ts'
+import { summaryLines } from '#narration/chapters/summary.ts'
+import { explain } from '#facts/why/explain.ts'
 import { scenarioFromFiles } from '#model/import/gather.ts'
 import { recognise } from '#model/import/recognise.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'

@@ -8,12 +8,12 @@
  *
  * The methods are generators only so that the caller can pause a long simulation.
  */
-import { historyOf } from '#derive/history/history.ts'
-import type { Task, Version } from '#derive/history/types.ts'
-import { appAt } from '#derive/trace/seriesIndex.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
-import { pendingWorkloadOf } from '#derive/why/explain.ts'
-import { failuresAt } from '#derive/why/failures.ts'
+import { historyOf } from '#facts/history/history.ts'
+import type { Task, Version } from '#facts/history/types.ts'
+import { appAt } from '#facts/trace/seriesIndex.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
+import { pendingWorkloadOf } from '#facts/why/explain.ts'
+import { failuresAt } from '#facts/why/failures.ts'
 import { actsOn, takesDown } from '#model/actions/traits.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { AppFailures } from '#model/trace/series.ts'

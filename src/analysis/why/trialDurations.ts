@@ -4,9 +4,9 @@
  * durations to the app. `appState` is the scheduler's record of the app; it is null for batch tasks.
  */
 import { listOf, memberAt } from '#base/json.ts'
-import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
-import { instanceBehavior } from '#derive/why/behavior.ts'
-import { hasReachedAgent, launchedTask } from '#derive/why/launchHops.ts'
+import { agentsStartedBy } from '#facts/why/agentSnapshots.ts'
+import { instanceBehavior } from '#facts/why/behavior.ts'
+import { hasReachedAgent, launchedTask } from '#facts/why/launchHops.ts'
 import { MEMORY_GROWTH_MS } from '#model/launchFailures.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'

@@ -2,7 +2,7 @@
 /** Answers that are easy to give in part, or about the wrong thing. */
 import { readFileSync } from 'node:fs'
 import { wordsFor } from '#content/locales/allLanguages.ts'
-import { harmClauses } from '#derive/text/harmText.ts'
+import { harmClauses } from '#narration/text/harmText.ts'
 import { expect, it } from 'vitest'
 import { answerAt, ONLY_NEXT } from './answer.fixture.ts'
 import { FULL_BUDGET } from './budget.ts'

@@ -2,7 +2,7 @@
 import { wordsFor } from '#content/locales/allLanguages.ts'
 import { runToCompletion } from '#base/steps.ts'
 import { LANGS } from '#content/locales/words.ts'
-import { explanationLines } from '#derive/overview/explanation.ts'
+import { explanationLines } from '#narration/chapters/explanation.ts'
 import type { Subject } from '#model/explanation.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withDefaultEnd } from '#model/scenario/edit.ts'

@@ -1,6 +1,6 @@
 /** Text of a scenario's run for review: line by line, or a digest if it is too long. */
-import { componentsOf } from '#derive/trace/components.ts'
-import { traceText } from '#derive/text/text.ts'
+import { componentsOf } from '#facts/trace/components.ts'
+import { traceText } from '#narration/text/text.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TraceStore } from '#model/trace/store.ts'

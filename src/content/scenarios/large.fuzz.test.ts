@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { RUN_START, searchPattern } from '#derive/subjects/momentSearch.ts'
+import { RUN_START, searchPattern } from '#views/subjects/momentSearch.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { WORDS } from '#derive/diagram/diagram.fixture.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { overviewOfRun } from '#derive/overview/overview.fixture.ts'
-import { overviewOf } from '#derive/overview/overview.ts'
+import { WORDS } from '#views/diagram/diagram.fixture.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { overviewOfRun } from '#narration/chapters/overview.fixture.ts'
+import { overviewOf } from '#narration/chapters/overview.ts'
 import { RUNNING_CLUSTER } from './running-cluster.ts'
 
 function runUntil(untilMs: number, ...actions: readonly object[]) {

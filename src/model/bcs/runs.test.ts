@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { cluster, read } from '#derive/overview/chapters.fixture.ts'
+import { cluster, read } from '#narration/chapters/chapters.fixture.ts'
 import { appOfId } from '../taskOwner.ts'
 
 function submit(atMs, namespace, keys = {}) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { nextAgent } from '#derive/cluster/nextAgent.ts'
-import { cluster, read, submit } from '#derive/overview/chapters.fixture.ts'
-import { scenarioOf } from '#derive/overview/overview.fixture.ts'
+import { nextAgent } from '#narration/cluster/nextAgent.ts'
+import { cluster, read, submit } from '#narration/chapters/chapters.fixture.ts'
+import { scenarioOf } from '#narration/chapters/overview.fixture.ts'
 import { BCS_CLUSTER, DCOS_CLUSTER, DCOS_FLAGS, dcosClusterOf } from './dcos.ts'
 
 const AGENT = { id: 'a', resources: 'cpus:4;mem:4096' }

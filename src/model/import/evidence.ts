@@ -1,6 +1,6 @@
 /**
  * Extracts evidence of why an app does not run from imported Marathon responses: declined offers, a launch delay and the
- * last failed task. The evidence goes into the app's JSON, under keys that Marathon ignores and `derive/why` reads.
+ * last failed task. The evidence goes into the app's JSON, under keys that Marathon ignores and `facts/why` reads.
  */
 import type { Fields } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'

@@ -1,6 +1,6 @@
 /**
  * Facts that the simulator knows but no message shows, such as why a scheduler kills a task. It records these "notes"
- * in the time series `causes` (`series.ts`), and `derive/history` reads them to explain the run.
+ * in the time series `causes` (`series.ts`), and `facts/history` reads them to explain the run.
  */
 import type { EndStatus } from '../failureKind.ts'
 

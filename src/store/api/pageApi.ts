@@ -3,7 +3,7 @@
  * ordinal; the cursor is the record on screen. A branch is one variant of the scenario with its run. The `Opener`
  * gives access to the page's state (`writer.session`) and to the operations that change it (`intents`).
  */
-import type { ViewName } from '#derive/view.ts'
+import type { ViewName } from '#facts/settings/view.ts'
 import { showsFlow } from '../session/flow.ts'
 import { findLinkFragment } from '#model/link/linkText.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'

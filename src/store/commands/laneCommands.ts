@@ -5,7 +5,7 @@
  *
  * The diagram divides a run into chapters, such as the launch of an app. These commands work on the open chapter.
  */
-import type { DiagramBody, DiagramRow, Lane } from '#derive/diagram/types.ts'
+import type { DiagramBody, DiagramRow, Lane } from '#views/diagram/types.ts'
 import type { App } from '../app.ts'
 import { rowsOfOpenChapter } from '../session/shownDiagram.ts'
 import type { Command } from './command.ts'

@@ -4,7 +4,7 @@
  * The commands' ids cannot change, because users' key bindings are stored under them.
  */
 import { LANGS } from '#content/locales/languages.ts'
-import { type Dialect, DIALECTS } from '#derive/view.ts'
+import { type Dialect, DIALECTS } from '#facts/settings/view.ts'
 import type { App } from '../app.ts'
 import { type Command, defineCommands, dialogOpener } from './command.ts'
 import { closeComparison, comparisonStore } from '../compare/comparing.ts'

@@ -8,9 +8,9 @@
  */
 import { combineCallbacks } from '#base/collections.ts'
 import type { Words } from '#content/locales/words.ts'
-import { type Both, forBothSides, type SideName, SIDES } from '#derive/compare/chapters.ts'
-import { editsBetween } from '#derive/compare/edits.ts'
-import { findResult, lastChangeMs, type ResultTime, whenRecovered } from '#derive/moment/findResult.ts'
+import { type Both, forBothSides, type SideName, SIDES } from '#views/compare/chapters.ts'
+import { editsBetween } from '#views/compare/edits.ts'
+import { findResult, lastChangeMs, type ResultTime, whenRecovered } from '#views/moment/findResult.ts'
 import { isLargeCluster } from '#model/scenario/size.ts'
 import type { App } from '../app.ts'
 import { furthestSeenMs } from '../session/seen.ts'

@@ -5,7 +5,7 @@
  *     'app.env.MODE': 'fast'    becomes    'app.env.redacted-1': 'redacted-2'
  *     'body.env.MODE': '*'      becomes    'body.env.redacted-1': '*'
  */
-import { matchesValue } from '#derive/subjects/recordPattern.ts'
+import { matchesValue } from '#views/subjects/recordPattern.ts'
 import type { Answer, HasSubjects, Lesson, Moment, Part, Question, RecordPattern } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 

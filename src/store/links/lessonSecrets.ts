@@ -11,7 +11,7 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { builtInValues, redactForSharing, redactTogether } from '#content/scenarios/redaction.ts'
-import { matchesValue } from '#derive/subjects/recordPattern.ts'
+import { matchesValue } from '#views/subjects/recordPattern.ts'
 import type { Answer, EndingChoice, Lesson, LessonAction, Part, Question, Task } from '#model/lesson/document.ts'
 import type { Goal } from '#model/lesson/goal.ts'
 import { applyPatch, makePatch } from '#model/patch.ts'

@@ -6,7 +6,7 @@
  *
  * The `Session` is the page's state, and markers are the user's bookmarks in the run.
  */
-import { DEFAULT_VIEW, nameOfView, type ViewName, viewNamed, type ViewOptions } from '#derive/view.ts'
+import { DEFAULT_VIEW, nameOfView, type ViewName, viewNamed, type ViewOptions } from '#facts/settings/view.ts'
 import type { LinkView, DecodedLink } from '#model/link/types.ts'
 import { markersOf, markersText } from '../session/markers.ts'
 import { openBoxText, shownBox } from '../session/openBox.ts'

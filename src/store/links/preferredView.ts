@@ -1,5 +1,5 @@
 /** The view that opens when a link names none. */
-import type { Figure } from '#derive/view.ts'
+import type { Figure } from '#facts/settings/view.ts'
 import type { LocalStorage } from '../persistence/versioned.ts'
 import { tryStorage } from '../persistence/failure.ts'
 

@@ -9,7 +9,7 @@
  *
  * The diagram's other options are written as in a shared link (`viewParams`).
  */
-import { DEFAULT_VIEW, nameOfView, viewNamed, type ViewOptions } from '#derive/view.ts'
+import { DEFAULT_VIEW, nameOfView, viewNamed, type ViewOptions } from '#facts/settings/view.ts'
 import { positionParams, readPosition, readView, viewParams } from '#model/link/keys.ts'
 import type { LinkPosition } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'

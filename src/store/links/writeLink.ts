@@ -11,7 +11,7 @@
  */
 import { must } from '#base/assert.ts'
 import { redactForSharing, redactPosition, redactTogether } from '#content/scenarios/redaction.ts'
-import { memoizePerTrace } from '#derive/trace/perTrace.ts'
+import { memoizePerTrace } from '#facts/trace/perTrace.ts'
 import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { TraceChecksums } from '#model/link/checksum.ts'
 import { encodeLink } from '#model/link/encode.ts'

@@ -1,8 +1,8 @@
 /** "Lose this message": makes the branch without the message and the later actions, and plays it to its result. */
 import type { Words } from '#content/locales/words.ts'
-import { patternKeysOf } from '#derive/records/messageTarget.ts'
-import { findResult, PAUSE_AFTER_MS } from '#derive/moment/findResult.ts'
-import { findMessage } from '#derive/recovery/messages.ts'
+import { patternKeysOf } from '#facts/records/messageTarget.ts'
+import { findResult, PAUSE_AFTER_MS } from '#views/moment/findResult.ts'
+import { findMessage } from '#facts/recovery/messages.ts'
 import { actionsWithLoss, type Launch, type Loss, type LossAnswer } from '#model/loss.ts'
 import type { Action } from '#model/scenario/types.ts'
 import { createStore } from 'zustand/vanilla'

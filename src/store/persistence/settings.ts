@@ -1,7 +1,7 @@
 /** The user's settings. They are in `localStorage` because the first paint needs them. */
 import { asObject } from '#base/json.ts'
 import { type Lang, LANGS } from '#content/locales/languages.ts'
-import { type Dialect, DIALECTS } from '#derive/view.ts'
+import { type Dialect, DIALECTS } from '#facts/settings/view.ts'
 import { type PanelChoices, STORED_PANEL_KEYS } from '../session/sidePanels.ts'
 import type { StorageFailure } from './failure.ts'
 import { readVersioned, type LocalStorage, writeVersioned } from './versioned.ts'

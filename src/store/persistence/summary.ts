@@ -1,6 +1,6 @@
 /** The summary of a stored workspace, for lists and look-ups that need no documents. */
 import { getOrAdd } from '#base/collections.ts'
-import { workloadNames } from '#derive/trace/owners.ts'
+import { workloadNames } from '#facts/trace/owners.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { hasPlaceholders } from '#model/secrets/placeholders.ts'

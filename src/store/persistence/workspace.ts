@@ -7,7 +7,7 @@
  * storyboard). A parser that returns a list gives one item, or none for invalid input, for use with `flatMap`.
  */
 import { asList, asObject, asObjects, asText, type Fields, isPlainObject } from '#base/json.ts'
-import type { Change } from '#derive/outcome.ts'
+import type { Change } from '#narration/pauses/outcome.ts'
 import { parseRelation } from '#model/link/relation.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'

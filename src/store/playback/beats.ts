@@ -2,7 +2,7 @@
  * A beat is one move of the cursor, with its times at speed 1: to a row, or through a wait. This file makes the beats
  * between two sentences. A round of many repeated rows, such as the offers to 50 frameworks, is one beat.
  */
-import type { PlaybackStop } from '#derive/overview/chapter.ts'
+import type { PlaybackStop } from '#narration/chapters/chapter.ts'
 import { type Course, countTopic, headsForResult, playedStop, timeOf, type Topics } from './course.ts'
 import type { Sentence } from './sentence.ts'
 

@@ -1,5 +1,5 @@
-import { Sections } from '#derive/diagram/sections.ts'
-import { DEFAULT_VIEW } from '#derive/view.ts'
+import { Sections } from '#views/diagram/sections.ts'
+import { DEFAULT_VIEW } from '#facts/settings/view.ts'
 import { SCENARIOS } from '#content/scenarios/index.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Depth } from '#model/trace/records.ts'

@@ -1,4 +1,4 @@
-import { RUN_START, searchPattern } from '#derive/subjects/momentSearch.ts'
+import { RUN_START, searchPattern } from '#views/subjects/momentSearch.ts'
 import type { RecordPattern } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
 import { currentBranch } from '../session/session.ts'

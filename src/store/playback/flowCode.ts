@@ -2,8 +2,8 @@
 import { createStore } from 'zustand/vanilla'
 import { showsFlow } from '../session/flow.ts'
 import type { Session } from '../session/session.ts'
-import type { DiagramStops } from '#derive/diagram/types.ts'
-import type { RowReference } from '#derive/moment/selectedRow.ts'
+import type { DiagramStops } from '#views/diagram/types.ts'
+import type { RowReference } from '#views/moment/selectedRow.ts'
 import type { Move } from './nextMove.ts'
 
 export interface FlowCode {

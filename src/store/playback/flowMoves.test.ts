@@ -1,5 +1,5 @@
 // @module-tag long
-import { flowSheetOf } from '#derive/flow/sheet.ts'
+import { flowSheetOf } from '#views/flow/sheet.ts'
 import { performUserAction } from '#ui/acting/perform.ts'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { runCommand } from '../commands/commands.ts'

@@ -1,5 +1,5 @@
 /** Indexes the messages of a run that are among the twelve launch steps of the DC/OS figure. Grows with the trace. */
-import { memoizePerTrace } from '#derive/trace/perTrace.ts'
+import { memoizePerTrace } from '#facts/trace/perTrace.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 

@@ -1,7 +1,7 @@
 /** The moment that a session shows. All views ask for the same one, so the last answer is kept. */
-import { type Focus, type Moment, momentAt, type MomentWords } from '#derive/moment/moment.ts'
+import { type Focus, type Moment, momentAt, type MomentWords } from '#views/moment/moment.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { diagramStopsOf } from '#derive/diagram/diagram.ts'
+import { diagramStopsOf } from '#views/diagram/diagram.ts'
 import { type Cursor, isAwaitingLink, type Session, runAt, selectsMoment, currentBranch } from '../session/session.ts'
 import { isLive } from '../live/live.ts'
 

@@ -1,5 +1,5 @@
 /** The list of sentences that the caption shows during Play. */
-import type { Chapter, PlaybackStop } from '#derive/overview/chapter.ts'
+import type { Chapter, PlaybackStop } from '#narration/chapters/chapter.ts'
 import type { Beat } from './beats.ts'
 import { type Course, headsForResult } from './course.ts'
 import type { Sentence } from './sentence.ts'

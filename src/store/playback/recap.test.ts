@@ -1,5 +1,5 @@
 // @module-tag long
-import { cluster, submit } from '#derive/overview/chapters.fixture.ts'
+import { cluster, submit } from '#narration/chapters/chapters.fixture.ts'
 import { range } from 'd3'
 import { expect, it, vi } from 'vitest'
 import { runCommand } from '../commands/commands.ts'

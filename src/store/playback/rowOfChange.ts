@@ -1,7 +1,7 @@
-import type { RowReference } from '#derive/moment/selectedRow.ts'
-import { DEPTH } from '#derive/records/depths.ts'
-import { rowEventOf } from '#derive/records/effects.ts'
-import { runIndex } from '#derive/records/runIndex.ts'
+import type { RowReference } from '#views/moment/selectedRow.ts'
+import { DEPTH } from '#facts/records/depths.ts'
+import { rowEventOf } from '#facts/records/effects.ts'
+import { runIndex } from '#facts/records/runIndex.ts'
 import { playbackMoment, type Session } from '../session/session.ts'
 import { adjacentStop, rowOf } from './selectedRow.ts'
 

@@ -1,7 +1,7 @@
 /** The sentences of the narration, and how long each takes to read. */
 import type { Words } from '#content/locales/words.ts'
-import type { OverviewRow } from '#derive/overview/chapter.ts'
-import { Phrases } from '#derive/text/phrases.ts'
+import type { OverviewRow } from '#narration/chapters/chapter.ts'
+import { Phrases } from '#narration/text/phrases.ts'
 
 export interface Sentence {
   readonly text: string

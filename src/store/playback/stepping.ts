@@ -2,12 +2,12 @@
  * Next and Back around a result. A result often has the same record as the last row before it, so a selection tells
  * them apart: that row is explained while it is selected, unless the selection has `showsResult`.
  */
-import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
-import { type Moment, momentAt } from '#derive/moment/moment.ts'
-import { pausesAfterChanges } from '#derive/moment/result.ts'
-import type { RowReference } from '#derive/moment/selectedRow.ts'
-import { IN_FLIGHT_MS } from '#derive/history/steps.ts'
-import { scanOf } from '#derive/overview/overview.ts'
+import { pageOverviewOf } from '#narration/contest/pageOverview.ts'
+import { type Moment, momentAt } from '#views/moment/moment.ts'
+import { pausesAfterChanges } from '#views/moment/result.ts'
+import type { RowReference } from '#views/moment/selectedRow.ts'
+import { IN_FLIGHT_MS } from '#facts/history/steps.ts'
+import { scanOf } from '#narration/chapters/overview.ts'
 import { isRecordSimulated } from '../session/simulated.ts'
 import { currentBranch, cursorAtRecord, playbackMoment, runAt, type Session } from '../session/session.ts'
 import { stopsIn } from '../session/shownDiagram.ts'

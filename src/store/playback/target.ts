@@ -1,5 +1,5 @@
 /** Where a branch's playback ends. It outlasts pauses and jumps, until Play passes it or an edit replaces its record. */
-import type { Change } from '#derive/outcome.ts'
+import type { Change } from '#narration/pauses/outcome.ts'
 import type { Place } from '../links/arrival.ts'
 import { showsFlow } from '../session/flow.ts'
 import { currentBranch, type Session } from '../session/session.ts'

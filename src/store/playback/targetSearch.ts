@@ -3,8 +3,8 @@
  * simulated yet, so the trace is searched again each time it grows, and the worker is sent further than usual.
  */
 import { combineCallbacks } from '#base/collections.ts'
-import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
-import { type Change, findOutcomeRecord, isOutcomeCutOff } from '#derive/outcome.ts'
+import { pageOverviewOf } from '#narration/contest/pageOverview.ts'
+import { type Change, findOutcomeRecord, isOutcomeCutOff } from '#narration/pauses/outcome.ts'
 import { isLargeCluster } from '#model/scenario/size.ts'
 import type { App } from '../app.ts'
 import { currentBranch, type Session } from '../session/session.ts'

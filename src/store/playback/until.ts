@@ -2,7 +2,7 @@
  * Searches a run's trace ahead for a record that satisfies a condition, and has the worker simulate as far as the
  * search needs. An ordinal is a record's index. The page's state (session) may hold several runs, called branches.
  */
-import { type Condition, findFirstRecordWhere } from '#derive/search/until.ts'
+import { type Condition, findFirstRecordWhere } from '#views/search/until.ts'
 import type { Halt } from '#model/protocol.ts'
 import type { App } from '../app.ts'
 import { waitForRecords } from '../session/waitForRecords.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { MessageType } from '#derive/records/runIndex.ts'
+import type { MessageType } from '#facts/records/runIndex.ts'
 import { DRIVER_PATH } from '#features/lessons/content/lessons/driver-path.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { Search } from './search.ts'

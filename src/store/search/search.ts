@@ -9,10 +9,10 @@
  * The caller calls `scan` repeatedly, so that a long trace does not block the page, and again when the trace grows.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { type MessageType, type RunIndex, runIndex } from '#derive/records/runIndex.ts'
-import { bcsMethodNameOf, sourceNameOf } from '#derive/records/sourceNames.ts'
-import { presetRecords, parseSearchText } from '#derive/search/query.ts'
-import { queryMatcher } from '#derive/search/select.ts'
+import { type MessageType, type RunIndex, runIndex } from '#facts/records/runIndex.ts'
+import { bcsMethodNameOf, sourceNameOf } from '#facts/records/sourceNames.ts'
+import { presetRecords, parseSearchText } from '#views/search/query.ts'
+import { queryMatcher } from '#views/search/select.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { SearchMatches } from './searchResults.ts'
 import { currentBranch, type Session } from '../session/session.ts'

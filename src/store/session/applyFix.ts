@@ -1,5 +1,5 @@
 /** Applies a suggested fix, and plays to the moment at which it works. */
-import { editsBetween } from '#derive/compare/edits.ts'
+import { editsBetween } from '#views/compare/edits.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
 import type { App } from '../app.ts'

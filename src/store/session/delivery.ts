@@ -1,5 +1,5 @@
 /** Lets the user change when one message arrives: reads its times from the trace and builds the `deliverAt` action. */
-import { isTargetOf, patternKeysOf } from '#derive/records/messageTarget.ts'
+import { isTargetOf, patternKeysOf } from '#facts/records/messageTarget.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'

@@ -1,5 +1,5 @@
 /** Whether the view Flow is shown. It lies over the Overview, whose chapters and results it uses. */
-import { componentsOf } from '#derive/trace/components.ts'
+import { componentsOf } from '#facts/trace/components.ts'
 import { currentBranch, type Session } from './session.ts'
 
 export const MAX_FLOW_HOSTS = 24

@@ -1,5 +1,5 @@
 /** The app, framework, task or agent that the user selected. Every view highlights it. */
-import { ownerKey, type Owner } from '#derive/trace/owners.ts'
+import { ownerKey, type Owner } from '#facts/trace/owners.ts'
 import { createStore } from 'zustand/vanilla'
 import type { SessionStore } from './session.ts'
 

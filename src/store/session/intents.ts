@@ -4,7 +4,7 @@
  * A session has branches. Each is a variant of the scenario: its JSON (the document) and the trace that a web worker
  * simulates from it. The cursor is the user's position in that trace, and an ordinal is the index of a trace record.
  */
-import type { ViewOptions } from '#derive/view.ts'
+import type { ViewOptions } from '#facts/settings/view.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { BranchName } from './branchName.ts'
 import { type LeaveOutLater, makeLeaveOutLater } from './laterActions.ts'

@@ -1,5 +1,5 @@
 /** State of the panels around the diagram: the open dialog, the side panels, the search, and a guided lesson. */
-import type { Cursor } from '#derive/view.ts'
+import type { Cursor } from '#facts/settings/view.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { GivenAnswers } from '#model/lesson/givenAnswers.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'

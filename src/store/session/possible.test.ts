@@ -1,4 +1,4 @@
-import { act, cluster, read } from '#derive/overview/chapters.fixture.ts'
+import { act, cluster, read } from '#narration/chapters/chapters.fixture.ts'
 import { expect, it } from 'vitest'
 import { clusterStatusAt, noEffectReason } from './possible.ts'
 

@@ -3,10 +3,10 @@
  * cannot crash again. The simulator checks each action itself; this only spares the user actions without effect. The
  * trace is the run's list of records, and an ordinal is an index in it.
  */
-import { historyOf } from '#derive/history/history.ts'
-import { stepsUntil } from '#derive/history/steps.ts'
-import type { Component, ComponentState } from '#derive/history/types.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { stepsUntil } from '#facts/history/steps.ts'
+import type { Component, ComponentState } from '#facts/history/types.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import { blockedDirections } from '#model/actions/cutWays.ts'
 import { actsOn, killsHost, takesDown } from '#model/actions/traits.ts'
 import { agentOf } from '#model/roles.ts'

@@ -3,7 +3,7 @@
  * cursor, a revision replays the run in place, and the cursor keeps its time. Only a live cluster's opens a branch.
  */
 import { memberAt, sameJson } from '#base/json.ts'
-import { changedValues } from '#derive/compare/edits.ts'
+import { changedValues } from '#views/compare/edits.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { isLive } from '../live/live.ts'
 import { applyNewEdit, setReturnPoint } from './branches.ts'

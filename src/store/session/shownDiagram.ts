@@ -1,6 +1,6 @@
 /**
  * Answers the questions that playback, commands and menus have about the diagram on the screen, such as "where does the
- * Next button go?". Each function takes the run and the view settings from the session, and asks `#derive/diagram`.
+ * Next button go?". Each function takes the run and the view settings from the session, and asks `#views/diagram`.
  *
  * - A run's trace is a list of records, one per simulated event. An `ordinal` is an index into that list.
  * - The cursor is the ordinal up to which the user has played the run.
@@ -10,11 +10,11 @@
  * - `view.depth` is the sequence diagram's level of detail, from 1 (least) to 3.
  */
 import { sameJson } from '#base/json.ts'
-import { diagramModelOf, instanceToFollowAt, diagramStopsOf } from '#derive/diagram/diagram.ts'
-import { launchStepStop } from '#derive/diagram/detailStops.ts'
-import { Sections } from '#derive/diagram/sections.ts'
-import type { DiagramBody, DiagramStops } from '#derive/diagram/types.ts'
-import type { ViewOptions } from '#derive/view.ts'
+import { diagramModelOf, instanceToFollowAt, diagramStopsOf } from '#views/diagram/diagram.ts'
+import { launchStepStop } from '#views/diagram/detailStops.ts'
+import { Sections } from '#views/diagram/sections.ts'
+import type { DiagramBody, DiagramStops } from '#views/diagram/types.ts'
+import type { ViewOptions } from '#facts/settings/view.ts'
 import type { Intents } from './intents.ts'
 import { currentBranch, type Session } from './session.ts'
 import { flowCodeOf } from '../playback/flowCode.ts'

@@ -1,5 +1,5 @@
 /** The panels of the right-hand column. Each is open while it has content, unless the user opened or closed it. */
-import type { RowReference } from '#derive/moment/selectedRow.ts'
+import type { RowReference } from '#views/moment/selectedRow.ts'
 import type { App } from '../app.ts'
 import { openDockTab } from './dock.ts'
 import type { ColumnTab } from './openPanels.ts'

@@ -1,6 +1,6 @@
 /** How the timeline is shown. Global: the page has one. It is not stored and not part of a link. */
-import type { Period } from '#derive/timeline/axis.ts'
-import type { TimelineTarget } from '#derive/timeline/types.ts'
+import type { Period } from '#views/timeline/axis.ts'
+import type { TimelineTarget } from '#views/timeline/types.ts'
 import { createStore } from 'zustand/vanilla'
 
 export interface TimelineView {

@@ -8,7 +8,7 @@
  * is an index in the trace. `branch.seen` is the highest ordinal viewed. `refusal.ts` says what an edit returns.
  * The cursor is the playback position. A branch's `document` is its JSON, and `scenario` is the parsed form of that.
  */
-import { forkWithIndexes } from '#derive/trace/perTrace.ts'
+import { forkWithIndexes } from '#facts/trace/perTrace.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs, withAction } from '#model/scenario/edit.ts'
 import type { Action } from '#model/scenario/types.ts'

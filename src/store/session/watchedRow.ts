@@ -1,4 +1,4 @@
-import { lastChangeMs } from '#derive/moment/findResult.ts'
+import { lastChangeMs } from '#views/moment/findResult.ts'
 import type { Branch } from './session.ts'
 
 /** The row of What if that a branch was made from. */

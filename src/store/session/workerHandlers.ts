@@ -6,10 +6,10 @@
  * The cursor is the user's place in the run: a virtual time (`at`), and the index (`ordinal`) of the last record
  * played, which is -1 at the start. The session is `opening` until its first records arrive.
  */
-import { historyOf } from '#derive/history/history.ts'
-import { scanOf } from '#derive/overview/overview.ts'
-import { runIndex } from '#derive/records/runIndex.ts'
-import { stateIndex } from '#derive/trace/stateIndex.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { scanOf } from '#narration/chapters/overview.ts'
+import { runIndex } from '#facts/records/runIndex.ts'
+import { stateIndex } from '#facts/trace/stateIndex.ts'
 import type { Halt } from '#model/protocol.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { showsFlow } from './flow.ts'

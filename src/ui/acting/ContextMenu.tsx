@@ -1,7 +1,7 @@
 /** The context menu of a lane (a column of the diagram), a message or a rack, and the fault menu that a shortcut opens. */
 import type { Words } from '#content/locales/words.ts'
-import { instancesOfRecord } from '#derive/records/instances.ts'
-import { runIndex } from '#derive/records/runIndex.ts'
+import { instancesOfRecord } from '#facts/records/instances.ts'
+import { runIndex } from '#facts/records/runIndex.ts'
 import type { App } from '#store/app.ts'
 import { openStateChart } from '#store/session/machineChoice.ts'
 import type { ContextMenuState } from '#store/session/openPanels.ts'

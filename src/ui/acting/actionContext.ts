@@ -1,10 +1,10 @@
 /** Collects what a user's action can refer to at a moment of the run: apps, tasks, agents and frameworks. */
-import { agentsAt, tasksAt } from '#derive/trace/seriesIndex.ts'
-import { stateInMaster } from '#derive/why/connections.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
-import { existingApps } from '#derive/cluster/apps.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { stepAt } from '#derive/history/steps.ts'
+import { agentsAt, tasksAt } from '#facts/trace/seriesIndex.ts'
+import { stateInMaster } from '#facts/why/connections.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
+import { existingApps } from '#narration/cluster/apps.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { stepAt } from '#facts/history/steps.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { executorsAt, clusterStatusAt } from '#store/session/possible.ts'
 

@@ -1,4 +1,4 @@
-import { marathonRun } from '#derive/compare/compare.fixture.ts'
+import { marathonRun } from '#views/compare/compare.fixture.ts'
 import { expect, it } from 'vitest'
 import { messageActionMenu } from './actionMenus.ts'
 

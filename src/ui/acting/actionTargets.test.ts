@@ -1,4 +1,4 @@
-import { scenarioOf } from '#derive/overview/overview.fixture.ts'
+import { scenarioOf } from '#narration/chapters/overview.fixture.ts'
 import { simulate } from '#sim/simulate.ts'
 import { expect, it } from 'vitest'
 import { actionContextAt } from './actionContext.ts'

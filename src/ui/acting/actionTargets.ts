@@ -3,8 +3,8 @@
  * In `cluster`, `at` is the time in ms, `down` has the ids of the components that do not run, and a `point` is the
  * latest recorded state of an app or agent. An app's `wanted` is its target number of instances.
  */
-import { decideForceAlone } from '#derive/cluster/force.ts'
-import { canHaveQuota } from '#derive/drf/settings.ts'
+import { decideForceAlone } from '#narration/cluster/force.ts'
+import { canHaveQuota } from '#facts/drf/settings.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
 import { isForced } from '#model/marathon/appRequest.ts'

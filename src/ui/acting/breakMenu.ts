@@ -1,7 +1,7 @@
 /** The menu “Break it”: repairs of faults, then a submenu for each kind of fault. */
 import type { Words } from '#content/locales/words.ts'
-import { existingApps } from '#derive/cluster/apps.ts'
-import { appName } from '#derive/trace/appName.ts'
+import { existingApps } from '#narration/cluster/apps.ts'
+import { appName } from '#facts/trace/appName.ts'
 import { LAUNCH_STEPS, type LaunchStep } from '#model/launchFailures.ts'
 import { scopeIncludes, launchFaultsAt } from '#model/launchFaults.ts'
 import type { App } from '#store/app.ts'

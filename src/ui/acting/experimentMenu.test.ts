@@ -1,4 +1,4 @@
-import { editsBetween } from '#derive/compare/edits.ts'
+import { editsBetween } from '#views/compare/edits.ts'
 import { branchInComparison, closeComparison } from '#store/compare/comparing.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { expect, it } from 'vitest'

@@ -1,6 +1,6 @@
 /** Performs one action on several hosts or tasks. They get it in the same millisecond and in one edit, which one Undo reverts. */
 import type { Words } from '#content/locales/words.ts'
-import type { ActionGroup } from '#derive/repairGroups.ts'
+import type { ActionGroup } from '#narration/repairs/repairGroups.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { goalItems } from '#model/lesson/goal.ts'

@@ -2,7 +2,7 @@
 import { loadDictionary } from '#content/locales/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { RACKS } from '#content/scenarios/racks.ts'
-import { historyOf } from '#derive/history/history.ts'
+import { historyOf } from '#facts/history/history.ts'
 import { MAX_ACTIONS } from '#model/scenario/table.ts'
 import { liveStore } from '#store/live/live.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'

@@ -1,7 +1,7 @@
 /** The menus that act on all hosts of a rack or zone. An action skips the hosts on which it would have no effect. */
 import type { Words } from '#content/locales/words.ts'
-import { type PlaceName, type RackOrZone, racksOf, zonesOf } from '#derive/cluster/places.ts'
-import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
+import { type PlaceName, type RackOrZone, racksOf, zonesOf } from '#narration/cluster/places.ts'
+import { agentsStartedBy } from '#facts/why/agentSnapshots.ts'
 import type { App } from '#store/app.ts'
 import { actionMoment } from '#store/playback/selectedRow.ts'
 import { type ActionDraft, type ClusterStatus, clusterStatusAt, noEffectReason } from '#store/session/possible.ts'

@@ -1,8 +1,8 @@
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import type { Words } from '#content/locales/words.ts'
-import type { Refusal } from '#derive/actionRefusal.ts'
-import { decideForceAlone } from '#derive/cluster/force.ts'
-import { Phrases } from '#derive/text/phrases.ts'
+import type { Refusal } from '#narration/refusals/actionRefusal.ts'
+import { decideForceAlone } from '#narration/cluster/force.ts'
+import { Phrases } from '#narration/text/phrases.ts'
 import { appIdOfAction } from '#model/marathon/appRequest.ts'
 import type { Branch } from '#store/session/session.ts'
 

@@ -1,6 +1,6 @@
 // @module-tag long
-import { brokenVersionOf } from '#derive/brokenVersion.ts'
-import { historyOf } from '#derive/history/history.ts'
+import { brokenVersionOf } from '#narration/suggestions/brokenVersion.ts'
+import { historyOf } from '#facts/history/history.ts'
 import { expect, it } from 'vitest'
 import { userOf } from './user.fixture.ts'
 

@@ -1,9 +1,9 @@
 // @module-tag long
 import { must } from '#base/assert.ts'
 import { SCENARIOS } from '#content/scenarios/index.ts'
-import { lossMapOf } from '#derive/loss/map.ts'
-import { scanOf } from '#derive/overview/overview.ts'
-import { lossOf } from '#derive/recovery/messages.ts'
+import { lossMapOf } from '#views/loss/map.ts'
+import { scanOf } from '#narration/chapters/overview.ts'
+import { lossOf } from '#facts/recovery/messages.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { expect, it, vi } from 'vitest'
 import { loseMessage } from '../panels/explain/loss/loseMessage.ts'

@@ -1,6 +1,6 @@
 // @module-tag long
-import { historyOf } from '#derive/history/history.ts'
-import { serviceAt } from '#derive/history/service.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { serviceAt } from '#facts/history/service.ts'
 import { LAUNCH_STEPS } from '#model/launchFailures.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import { currentBranch, playbackMoment } from '#store/session/session.ts'

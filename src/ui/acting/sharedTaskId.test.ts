@@ -1,6 +1,6 @@
 // @module-tag long
-import { historyOf } from '#derive/history/history.ts'
-import { stepAt } from '#derive/history/steps.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { stepAt } from '#facts/history/steps.ts'
 import { currentBranch, playbackMoment } from '#store/session/session.ts'
 import { expect, it } from 'vitest'
 import { buildActionForm, parseActionForm } from '../panels/act/operate/actionForm.ts'

@@ -1,10 +1,10 @@
 /** Checks that the views beside a result agree with it: in their app, and in the time of a launch. */
-import { chainAt } from '#derive/charts/chain.ts'
-import { stepAt } from '#derive/history/steps.ts'
-import { momentAt } from '#derive/moment/moment.ts'
-import { Phrases } from '#derive/text/phrases.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
-import { DEFAULT_VIEW, type ViewOptions } from '#derive/view.ts'
+import { chainAt } from '#views/charts/chain.ts'
+import { stepAt } from '#facts/history/steps.ts'
+import { momentAt } from '#views/moment/moment.ts'
+import { Phrases } from '#narration/text/phrases.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
+import { DEFAULT_VIEW, type ViewOptions } from '#facts/settings/view.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { sum } from 'd3'
 

@@ -1,7 +1,7 @@
 // @module-tag long
 import { APP } from '#analysis/loss/launches.fixture.ts'
-import { suggestionsAt } from '#derive/experiments.ts'
-import { planAt } from '#features/whatIf/derive/plan.ts'
+import { suggestionsAt } from '#narration/suggestions/experiments.ts'
+import { planAt } from '#features/whatIf/narration/plan.ts'
 import { watchRow } from '#features/whatIf/store/watch.ts'
 import { branchNameOf } from '#features/whatIf/ui/wording.ts'
 import { startComparison } from '#store/compare/comparing.ts'

@@ -1,5 +1,5 @@
 // @module-tag long
-import { offersUntil } from '#derive/trace/offers.ts'
+import { offersUntil } from '#facts/trace/offers.ts'
 import { expect, it } from 'vitest'
 import { userOf, WEB } from './user.fixture.ts'
 

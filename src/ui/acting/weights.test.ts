@@ -1,6 +1,6 @@
 // @module-tag long
-import { isWeightWasted } from '#derive/contest/weights.ts'
-import { planAt, questionOf } from '#features/whatIf/derive/plan.ts'
+import { isWeightWasted } from '#narration/contest/weights.ts'
+import { planAt, questionOf } from '#features/whatIf/narration/plan.ts'
 import { playToOutcome } from '#store/playback/outcome.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { expect, it } from 'vitest'

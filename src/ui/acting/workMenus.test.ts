@@ -1,7 +1,7 @@
 // @module-tag long
-import { existingApps } from '#derive/cluster/apps.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { summarizeBatchTasks } from '#derive/why/batchTasks.ts'
+import { existingApps } from '#narration/cluster/apps.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { summarizeBatchTasks } from '#facts/why/batchTasks.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { expect, it } from 'vitest'

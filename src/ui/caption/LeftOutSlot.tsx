@@ -1,5 +1,5 @@
 /** Loads the note about the later actions that a new branch has left out. It is shown until the branch's next edit. */
-import type { Moment } from '#derive/moment/moment.ts'
+import type { Moment } from '#views/moment/moment.ts'
 import type { ReactNode } from 'react'
 import { lazily } from '../widgets/lazily.tsx'
 import { useBranch } from '../widgets/context.ts'

@@ -1,7 +1,7 @@
 /** The hosts, the changed settings and the sender's actions of a shared run. They collapse if the answer needs the room. */
 import type { Words } from '#content/locales/words.ts'
-import { hostOf, isSameButForHost } from '#derive/cluster/hostGroups.ts'
-import { cpusAndMemoryText } from '#derive/text/amounts.ts'
+import { hostOf, isSameButForHost } from '#narration/cluster/hostGroups.ts'
+import { cpusAndMemoryText } from '#narration/text/amounts.ts'
 import { scalarMilli } from '#model/resources/arithmetic.ts'
 import type { Action, Scenario } from '#model/scenario/types.ts'
 import { actionTimes } from '#store/playback/recap.ts'

@@ -1,5 +1,5 @@
-import { subjectToFix } from '#derive/experiments.ts'
-import type { Moment } from '#derive/moment/moment.ts'
+import { subjectToFix } from '#narration/suggestions/experiments.ts'
+import type { Moment } from '#views/moment/moment.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../widgets/Button.tsx'

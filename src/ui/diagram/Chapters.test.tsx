@@ -2,7 +2,7 @@
 import { submitApp } from '#content/appActions.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
-import { diagramModelOf } from '#derive/diagram/diagram.ts'
+import { diagramModelOf } from '#views/diagram/diagram.ts'
 import { openScenarioInput } from '#store/links/opening.ts'
 import { nearApp } from '#store/nearApp.fixture.ts'
 import { currentBranch } from '#store/session/session.ts'

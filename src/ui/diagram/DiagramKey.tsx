@@ -1,5 +1,5 @@
 /** The legend of the diagram, for Help and the Key dialog. Its samples are drawn with the diagram's own shapes. */
-import type { DiagramHop, DiagramRow } from '#derive/diagram/types.ts'
+import type { DiagramHop, DiagramRow } from '#views/diagram/types.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../widgets/context.ts'
 import { barParts } from './incident/barShapes.ts'

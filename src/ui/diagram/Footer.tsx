@@ -1,6 +1,6 @@
 /** The diagram's footer: the menu that chooses the instance or app to follow, if there is a choice. */
-import type { DiagramBody } from '#derive/diagram/types.ts'
-import type { ViewOptions } from '#derive/view.ts'
+import type { DiagramBody } from '#views/diagram/types.ts'
+import type { ViewOptions } from '#facts/settings/view.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../widgets/Button.tsx'
 import { useWords } from '../widgets/context.ts'

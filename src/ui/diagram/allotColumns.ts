@@ -5,8 +5,8 @@
  * At first, all programs of one kind share a column: one for all agents, for example. Then, in order of importance,
  * programs are given a column of their own, or one for each lane, wherever the columns stay wide enough.
  */
-import type { Lane } from '#derive/diagram/types.ts'
-import type { LaneGroup } from '#derive/records/participants.ts'
+import type { Lane } from '#views/diagram/types.ts'
+import type { LaneGroup } from '#facts/records/participants.ts'
 import { group, sum } from 'd3'
 
 export interface Program {

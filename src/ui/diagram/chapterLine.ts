@@ -1,5 +1,5 @@
 /** Fits a chapter's title and its remark into one line of the list. */
-import type { Chapter } from '#derive/overview/chapter.ts'
+import type { Chapter } from '#narration/chapters/chapter.ts'
 import { widthOf } from '../widgets/textWidth.ts'
 import { hasLongName } from '../widgets/Unbroken.tsx'
 import { NARROW_PX } from './columns.ts'

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
-import { runOf, WORDS } from '#derive/diagram/diagram.fixture.ts'
-import { DEFAULT_VIEW } from '#derive/view.ts'
+import { runOf, WORDS } from '#views/diagram/diagram.fixture.ts'
+import { DEFAULT_VIEW } from '#facts/settings/view.ts'
 import { render, renderHook } from '@testing-library/react'
 import { createElement } from 'react'
 import { expect, it, onTestFinished, vi } from 'vitest'

@@ -2,10 +2,10 @@
  * Decides which rows of the sequence diagram are highlighted or dimmed, and which are scrolled into view. A row shows
  * one or more records of the run's trace. `rows.newest` is the index of the row at the playback position (cursor).
  */
-import { isOverviewRow } from '#derive/diagram/phases.ts'
-import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
-import type { DiagramSubjects } from '#derive/subjects/lessonSubject.ts'
-import type { Owner } from '#derive/trace/owners.ts'
+import { isOverviewRow } from '#views/diagram/phases.ts'
+import type { DiagramBody, DiagramRow } from '#views/diagram/types.ts'
+import type { DiagramSubjects } from '#views/subjects/lessonSubject.ts'
+import type { Owner } from '#facts/trace/owners.ts'
 import type { Emphasis } from './drawRows.ts'
 import type { ScrollTarget } from './useRowWindow.ts'
 

@@ -1,4 +1,4 @@
-import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
+import type { DiagramBody, DiagramRow } from '#views/diagram/types.ts'
 import { expect, it } from 'vitest'
 import { gatheredRows } from './gatheredRows.ts'
 

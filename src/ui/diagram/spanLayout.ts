@@ -2,8 +2,8 @@
  * Adds to a row's layout the names of the bars that begin in it, and the crosses of the lifelines that end there. A
  * name shares the line of the arrow if its side is free. Otherwise it gets a line below, as each cross does.
  */
-import { MAX_TRACKS } from '#derive/diagram/spans.ts'
-import type { DiagramRow, RowSpan } from '#derive/diagram/types.ts'
+import { MAX_TRACKS } from '#views/diagram/spans.ts'
+import type { DiagramRow, RowSpan } from '#views/diagram/types.ts'
 import { type Column, type Columns, lifelineLeft } from './columns.ts'
 import type { LayoutContext } from './markLayout.ts'
 import {

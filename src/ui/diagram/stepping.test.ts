@@ -1,11 +1,11 @@
 // @module-tag long
 import { BUILT_IN } from '#content/scenarios/index.ts'
-import { runOf, WORDS } from '#derive/diagram/diagram.fixture.ts'
-import { drfOrderAfter, drfOrderForGrant } from '#derive/drf/order.ts'
-import { continuedBelow, withChapterBelow } from '#derive/moment/chapterPlaces.ts'
-import { momentsOfNext } from '#derive/moment/moment.fixture.ts'
-import type { Moment } from '#derive/moment/moment.ts'
-import { frameworkName } from '#derive/text/names.ts'
+import { runOf, WORDS } from '#views/diagram/diagram.fixture.ts'
+import { drfOrderAfter, drfOrderForGrant } from '#facts/drf/order.ts'
+import { continuedBelow, withChapterBelow } from '#views/moment/chapterPlaces.ts'
+import { momentsOfNext } from '#views/moment/moment.fixture.ts'
+import type { Moment } from '#views/moment/moment.ts'
+import { frameworkName } from '#narration/text/names.ts'
 import { expect, it } from 'vitest'
 import { decidingShareText, type DrfWords, explainGrant } from '../panels/inspect/drf/drfText.ts'
 

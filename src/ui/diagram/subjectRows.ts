@@ -1,7 +1,7 @@
 /** Prepares the Overview's rows for a lesson that points at one hop of a row, or at a row of an earlier chapter. */
-import { labelledPause } from '#derive/diagram/rows.ts'
-import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
-import type { SubjectHop } from '#derive/subjects/lessonSubject.ts'
+import { labelledPause } from '#views/diagram/rows.ts'
+import type { DiagramBody, DiagramRow } from '#views/diagram/types.ts'
+import type { SubjectHop } from '#views/subjects/lessonSubject.ts'
 import { withHorizontalArrows } from './gatheredRows.ts'
 
 /** Mutes the other hops in the rows of these hops, and leaves out the state changes that those have caused. */

@@ -1,5 +1,5 @@
 /** One line in the list of chapters that stands for all those above the current ones. A click lists them. */
-import type { Chapter } from '#derive/overview/chapter.ts'
+import type { Chapter } from '#narration/chapters/chapter.ts'
 import { useState } from 'react'
 import { useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'

@@ -1,5 +1,5 @@
 /** Collects from the page's stores what the sequence diagram highlights. Records are given by their trace index. */
-import { allEffectsOf, causeChainOf } from '#derive/search/causality.ts'
+import { allEffectsOf, causeChainOf } from '#views/search/causality.ts'
 import { searchResultsStore } from '#store/search/searchResults.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { diagramSubjectsStore } from '#store/session/lessonStores.ts'

@@ -1,6 +1,6 @@
 /** One line in the list of chapters that stands for those of many batch jobs. A click lists them. */
-import type { Chapter } from '#derive/overview/chapter.ts'
-import { frameworkCount, jobGroupsOf } from '#derive/overview/jobGroups.ts'
+import type { Chapter } from '#narration/chapters/chapter.ts'
+import { frameworkCount, jobGroupsOf } from '#narration/chapters/jobGroups.ts'
 import { type ReactNode, useState } from 'react'
 import { useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'

@@ -1,5 +1,5 @@
 /** The card of an action in the timeline: it moves the action, opens its form, or deletes it. */
-import type { Names } from '#derive/timeline/types.ts'
+import type { Names } from '#views/timeline/types.ts'
 import { parseAmountField } from '#model/amountText.ts'
 import { isNetworkFault } from '#model/actions/traits.ts'
 import { type TimedEntry, timeOfEntry, withEntryMoved } from '#model/scenario/timedEntries.ts'

@@ -1,5 +1,5 @@
 /** The fields of an agent: its resources and attributes. Each change replays the run. */
-import { amountText } from '#derive/text/amounts.ts'
+import { amountText } from '#narration/text/amounts.ts'
 import { parseAmountField } from '#model/amountText.ts'
 import { attributesText, resourceValues, withAgent, withAttributes, withResource } from '#model/scenario/agentEdits.ts'
 import type { AgentDocument } from '#model/scenario/document.ts'

@@ -1,6 +1,6 @@
 /** Names the later actions that a new branch has left out, and offers to keep them. */
-import { aimedAt, isSameButForHost, hostGroupName, hostOf } from '#derive/cluster/hostGroups.ts'
-import { Phrases } from '#derive/text/phrases.ts'
+import { aimedAt, isSameButForHost, hostGroupName, hostOf } from '#narration/cluster/hostGroups.ts'
+import { Phrases } from '#narration/text/phrases.ts'
 import type { Action } from '#model/scenario/document.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { ReactNode } from 'react'

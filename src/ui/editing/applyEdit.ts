@@ -2,7 +2,7 @@
 import { sameJson } from '#base/json.ts'
 import { translatedError } from '#content/locales/errorText.ts'
 import type { FeatureWords, Words } from '#content/locales/words.ts'
-import { anchorsOf, withAnchors } from '#derive/loss/anchors.ts'
+import { anchorsOf, withAnchors } from '#views/loss/anchors.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { actionsWithoutSubject, withoutOrphans } from '#model/scenario/orphans.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'

@@ -1,7 +1,7 @@
 /** Names the actions that suffer from an edit of the run's past. */
 import type { Words } from '#content/locales/words.ts'
-import { refusalsOf, RESPONDS_WITHIN_MS } from '#derive/actionRefusal.ts'
-import { targetOf } from '#derive/records/messageTarget.ts'
+import { refusalsOf, RESPONDS_WITHIN_MS } from '#narration/refusals/actionRefusal.ts'
+import { targetOf } from '#facts/records/messageTarget.ts'
 import { actsOnOneMessage } from '#model/actions/messagePattern.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'

@@ -1,6 +1,6 @@
 /** The user's last edit of the run's past. It counts only while `document` is that of the current branch. */
 import type { FeatureWords } from '#content/locales/words.ts'
-import type { Anchor } from '#derive/loss/anchors.ts'
+import type { Anchor } from '#views/loss/anchors.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { createStore } from 'zustand/vanilla'
 import type { Serving } from './serving.ts'

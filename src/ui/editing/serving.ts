@@ -1,7 +1,7 @@
 /** Counts what serves at a time, so that a run can be compared with itself before an edit. */
-import { historyOf } from '#derive/history/history.ts'
-import { serviceAt } from '#derive/history/service.ts'
-import { workloadsUntil } from '#derive/history/steps.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { serviceAt } from '#facts/history/service.ts'
+import { workloadsUntil } from '#facts/history/steps.ts'
 import type { Branch } from '#store/session/session.ts'
 
 /** Playing pauses where an app begins to wait. If an edit lets it launch there instead, it serves within this time. */

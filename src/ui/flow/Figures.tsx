@@ -1,8 +1,8 @@
 /** The figure in a scheduler's box: its dominant share while it competes, or else what serves during an upgrade. */
 import type { Words } from '#content/locales/words.ts'
-import type { Upgrade } from '#derive/flow/schedulers.ts'
-import { heldText, type SchedulerShare, shareText } from '#derive/flow/shares.ts'
-import { Phrases } from '#derive/text/phrases.ts'
+import type { Upgrade } from '#views/flow/schedulers.ts'
+import { heldText, type SchedulerShare, shareText } from '#views/flow/shares.ts'
+import { Phrases } from '#narration/text/phrases.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../widgets/context.ts'
 import { textWidth, truncate } from '../widgets/textWidth.ts'

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 // @module-tag long
-import { flowSheetOf } from '#derive/flow/sheet.ts'
-import { historyOf } from '#derive/history/history.ts'
+import { flowSheetOf } from '#views/flow/sheet.ts'
+import { historyOf } from '#facts/history/history.ts'
 import { chooseTab } from '#store/session/level.ts'
 import { playbackMoment } from '#store/session/session.ts'
 import { act, screen } from '@testing-library/react'

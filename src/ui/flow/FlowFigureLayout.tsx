@@ -1,8 +1,8 @@
 /** Draws a figure of Flow for the handout. The names stand above their lifelines, so that each sheet can repeat them. */
-import { hostsAt } from '#derive/flow/bars.ts'
-import { isSchedulerShown } from '#derive/flow/schedulers.ts'
-import { bottomOf } from '#derive/flow/sheet.ts'
-import type { FlowRow } from '#derive/flow/types.ts'
+import { hostsAt } from '#views/flow/bars.ts'
+import { isSchedulerShown } from '#views/flow/schedulers.ts'
+import { bottomOf } from '#views/flow/sheet.ts'
+import type { FlowRow } from '#views/flow/types.ts'
 import { select } from 'd3'
 import { Fragment, type ReactNode } from 'react'
 import { FigureFrame, FigureHeading } from '../pictures/FigureLayout.tsx'

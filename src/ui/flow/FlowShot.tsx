@@ -1,6 +1,6 @@
 /** Flow at a part of a lesson, for its handout: the part's own rows above the boxes. */
-import { flowSheetOf } from '#derive/flow/sheet.ts'
-import type { FlowRow } from '#derive/flow/types.ts'
+import { flowSheetOf } from '#views/flow/sheet.ts'
+import type { FlowRow } from '#views/flow/types.ts'
 import type { FlowLesson } from '#store/session/lessonStores.ts'
 import { playbackMoment } from '#store/session/session.ts'
 import { select } from 'd3'

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 // @module-tag long
-import { flowSheetOf } from '#derive/flow/sheet.ts'
+import { flowSheetOf } from '#views/flow/sheet.ts'
 import { podTaskId } from '#model/marathon/ids.ts'
 import { builtIn } from '#store/links/builtIn.ts'
 import { currentBranch } from '#store/session/session.ts'

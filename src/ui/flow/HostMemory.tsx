@@ -3,8 +3,8 @@
  * where the bar does, so that its red outline reaches into the used part.
  */
 import type { FeatureWords } from '#content/locales/words.ts'
-import { usesResources } from '#derive/flow/blocks.ts'
-import { gigabytesText, partOfTotalText } from '#derive/text/amounts.ts'
+import { usesResources } from '#views/flow/blocks.ts'
+import { gigabytesText, partOfTotalText } from '#narration/text/amounts.ts'
 import { cumsum, sum } from 'd3'
 import type { ReactNode } from 'react'
 import { fillOf } from '../theme/fills.ts'

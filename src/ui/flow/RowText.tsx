@@ -1,7 +1,7 @@
 /** Explains one row of Flow. The row is drawn first, and its text follows in a later task. */
-import { explainFlowRow } from '#derive/flow/explain.ts'
-import type { FlowSheet } from '#derive/flow/sheet.ts'
-import type { FlowRow } from '#derive/flow/types.ts'
+import { explainFlowRow } from '#views/flow/explain.ts'
+import type { FlowSheet } from '#views/flow/sheet.ts'
+import type { FlowRow } from '#views/flow/types.ts'
 import { memo, type ReactNode, useDeferredValue, useMemo } from 'react'
 import captionStyles from '../caption/caption.module.css'
 import { WithTerms } from '../caption/WithTerms.tsx'

@@ -1,7 +1,7 @@
 /** − and + beside an app in Flow. */
-import { decideForceAlone } from '#derive/cluster/force.ts'
-import { IN_FLIGHT_MS } from '#derive/history/steps.ts'
-import { appAt, type AppSnapshot } from '#derive/trace/seriesIndex.ts'
+import { decideForceAlone } from '#narration/cluster/force.ts'
+import { IN_FLIGHT_MS } from '#facts/history/steps.ts'
+import { appAt, type AppSnapshot } from '#facts/trace/seriesIndex.ts'
 import { targetFrameworkOf } from '#model/actions/traits.ts'
 import type { Action } from '#model/scenario/types.ts'
 import { isLive, liveStore } from '#store/live/live.ts'

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
-import { historyOf } from '#derive/history/history.ts'
-import { momentOfRecord } from '#derive/trace/moment.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { momentOfRecord } from '#facts/trace/moment.ts'
 import { act, screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { renderInApp } from '../render.fixture.tsx'

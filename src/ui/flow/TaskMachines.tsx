@@ -1,7 +1,7 @@
 /** The popover's contents for a task: its state, its actions and its state machines, as in the Overview. */
-import { launchOfTask } from '#derive/cluster/launch.ts'
-import type { Task } from '#derive/history/types.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import { launchOfTask } from '#narration/cluster/launch.ts'
+import type { Task } from '#facts/history/types.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import type { ReactNode } from 'react'
 import { TaskActions, useTaskFacts } from '../panels/inspect/cluster/Selected.tsx'
 import { TaskStrips } from '../panels/inspect/machine/Strips.tsx'

@@ -1,5 +1,5 @@
 /** Chooses the text on a block of tasks. */
-import type { Block } from '#derive/flow/blocks.ts'
+import type { Block } from '#views/flow/blocks.ts'
 import { range } from 'd3'
 import { widthOf } from '../widgets/textWidth.ts'
 

@@ -1,7 +1,7 @@
 /** A seeded run with several apps, two schedulers, upgrades, a resized host and two faults, and what its trace says. */
 import { makeRng, nextInt, shuffle } from '#base/rng.ts'
-import { scenarioOf } from '#derive/overview/overview.fixture.ts'
-import { shownStepOf } from '#derive/trace/launchStep.ts'
+import { scenarioOf } from '#narration/chapters/overview.fixture.ts'
+import { shownStepOf } from '#facts/trace/launchStep.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Grant, TraceRecord } from '#model/trace/records.ts'
 import { simulate } from '#sim/simulate.ts'

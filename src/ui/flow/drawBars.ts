@@ -1,8 +1,8 @@
 /** Draws what lies behind Flow's rows: the tasks as bars on their hosts' CPUs, and the times in which a component is down. */
-import type { TaskBar } from '#derive/flow/bars.ts'
-import { lookAt, type TaskLook } from '#derive/flow/blocks.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { stepsUntil, IN_FLIGHT_MS, isRealEnd, workloadOwner } from '#derive/history/steps.ts'
+import type { TaskBar } from '#views/flow/bars.ts'
+import { lookAt, type TaskLook } from '#views/flow/blocks.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { stepsUntil, IN_FLIGHT_MS, isRealEnd, workloadOwner } from '#facts/history/steps.ts'
 import { select } from 'd3'
 import { fillOf, trackOpacityOf } from '../theme/fills.ts'
 import { type Lane, placeCpus, scaleFor } from './lanes.ts'

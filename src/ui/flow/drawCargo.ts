@@ -3,10 +3,10 @@
  * arrow, because the row's label is above it, and nothing is below the newest row.
  */
 import { clamp } from '#base/clamp.ts'
-import { parseAmounts } from '#derive/cluster/amounts.ts'
-import { tasksOfRow, tasksText } from '#derive/flow/texts.ts'
-import type { FlowRow } from '#derive/flow/types.ts'
-import { Phrases } from '#derive/text/phrases.ts'
+import { parseAmounts } from '#narration/cluster/amounts.ts'
+import { tasksOfRow, tasksText } from '#views/flow/texts.ts'
+import type { FlowRow } from '#views/flow/types.ts'
+import { Phrases } from '#narration/text/phrases.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { select, sum } from 'd3'
 import { fillOf, labelColorOn } from '../theme/fills.ts'

@@ -5,11 +5,11 @@
  *     [///    ]        a request for 2 CPUs
  */
 import { clamp } from '#base/clamp.ts'
-import { parseAmounts, sumAmounts } from '#derive/cluster/amounts.ts'
-import { freeCpusAt } from '#derive/flow/bars.ts'
-import { firstRecordOf } from '#derive/flow/sheet.ts'
-import type { FlowRow } from '#derive/flow/types.ts'
-import { gigabytesText } from '#derive/text/amounts.ts'
+import { parseAmounts, sumAmounts } from '#narration/cluster/amounts.ts'
+import { freeCpusAt } from '#views/flow/bars.ts'
+import { firstRecordOf } from '#views/flow/sheet.ts'
+import type { FlowRow } from '#views/flow/types.ts'
+import { gigabytesText } from '#narration/text/amounts.ts'
 import { greatest, type Selection } from 'd3'
 import { textWidth, truncate } from '../widgets/textWidth.ts'
 import { hatchPath } from './Hatched.tsx'

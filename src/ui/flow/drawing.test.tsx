@@ -2,10 +2,10 @@
 // @module-tag long
 /** What Flow's sheet and its exports show of the running cluster. */
 import { RUNNING_CLUSTER } from '#content/scenarios/running-cluster.ts'
-import { hostsAt } from '#derive/flow/bars.ts'
-import { bottomOf, flowSheetOf } from '#derive/flow/sheet.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { scenarioOf } from '#derive/overview/overview.fixture.ts'
+import { hostsAt } from '#views/flow/bars.ts'
+import { bottomOf, flowSheetOf } from '#views/flow/sheet.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { scenarioOf } from '#narration/chapters/overview.fixture.ts'
 import { placeOf } from '#store/links/arrival.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { playbackMoment } from '#store/session/session.ts'

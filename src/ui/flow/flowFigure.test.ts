@@ -1,5 +1,5 @@
 // @module-tag long
-import { flowSheetOf, referenceOf } from '#derive/flow/sheet.ts'
+import { flowSheetOf, referenceOf } from '#views/flow/sheet.ts'
 import { watching, WORDS } from '#store/playback/watching.fixture.ts'
 import { expect, it } from 'vitest'
 import { textOfPage } from '../pictures/pageText.ts'

@@ -1,5 +1,5 @@
 // @module-tag long
-import { DOCKER } from '#derive/result/interrupted.fixture.ts'
+import { DOCKER } from '#narration/result/interrupted.fixture.ts'
 import { range } from 'd3'
 import { it } from 'vitest'
 import { APPS } from './busyRun.fixture.ts'

@@ -1,5 +1,5 @@
 /** A run with its decoded records, and a check of the Overview's status rows against them. */
-import { overviewIn, scenarioOf } from '#derive/overview/overview.fixture.ts'
+import { overviewIn, scenarioOf } from '#narration/chapters/overview.fixture.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { simulate } from '#sim/simulate.ts'
 import { expect } from 'vitest'

@@ -2,9 +2,9 @@
 // @module-tag long
 /** Flow draws CPUs, offers and requests to one scale, and shows launches and decline filters. */
 import { makeRng, nextInt } from '#base/rng.ts'
-import { shownFiltersAt } from '#derive/flow/filters.ts'
-import { queuedIn } from '#derive/flow/schedulers.ts'
-import { scenarioOf } from '#derive/overview/overview.fixture.ts'
+import { shownFiltersAt } from '#views/flow/filters.ts'
+import { queuedIn } from '#views/flow/schedulers.ts'
+import { scenarioOf } from '#narration/chapters/overview.fixture.ts'
 import { simulate } from '#sim/simulate.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { describe, expect, it } from 'vitest'

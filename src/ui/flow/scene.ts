@@ -1,11 +1,11 @@
 /** What the drawing of Flow's sheet needs to know, and the geometry that its parts share. */
 import { sameJson } from '#base/json.ts'
-import { type TaskBar, taskBarsOf } from '#derive/flow/bars.ts'
-import { hasCrashedInLoop } from '#derive/flow/crashLoops.ts'
-import { bottomOf, firstRecordOf, type FlowSheet } from '#derive/flow/sheet.ts'
-import type { FlowRow } from '#derive/flow/types.ts'
-import type { MomentWords } from '#derive/moment/moment.ts'
-import type { Cursor } from '#derive/view.ts'
+import { type TaskBar, taskBarsOf } from '#views/flow/bars.ts'
+import { hasCrashedInLoop } from '#views/flow/crashLoops.ts'
+import { bottomOf, firstRecordOf, type FlowSheet } from '#views/flow/sheet.ts'
+import type { FlowRow } from '#views/flow/types.ts'
+import type { MomentWords } from '#views/moment/moment.ts'
+import type { Cursor } from '#facts/settings/view.ts'
 import type { OwnerColor } from '../widgets/useOwnerColor.ts'
 import type { Lane, Lanes } from './lanes.ts'
 

@@ -1,5 +1,5 @@
 /** What a row says on one host, and how its text is fitted to that host's width. */
-import type { LaunchStep } from '#derive/flow/launchSteps.ts'
+import type { LaunchStep } from '#views/flow/launchSteps.ts'
 import { least, sum } from 'd3'
 import { wrap } from '../diagram/wrap.ts'
 import { textWidth, widthOf } from '../widgets/textWidth.ts'

@@ -3,13 +3,13 @@
  * second, and only if it is open or an important row has arrived. A row that may contradict it renews it at once,
  * and an outage follows the clock. During playback, the picture is drawn first, and the result in a later task.
  */
-import { dueResultAt, isOpen, isUnfinished } from '#derive/flow/result.ts'
-import { type FlowSheet, isCheckRow } from '#derive/flow/sheet.ts'
-import type { FlowRow } from '#derive/flow/types.ts'
-import { scanOf } from '#derive/overview/overview.ts'
-import { lastChangeAt } from '#derive/result/change.ts'
-import type { Result } from '#derive/result/types.ts'
-import { momentOfRecord, type TraceMoment } from '#derive/trace/moment.ts'
+import { dueResultAt, isOpen, isUnfinished } from '#views/flow/result.ts'
+import { type FlowSheet, isCheckRow } from '#views/flow/sheet.ts'
+import type { FlowRow } from '#views/flow/types.ts'
+import { scanOf } from '#narration/chapters/overview.ts'
+import { lastChangeAt } from '#narration/result/change.ts'
+import type { Result } from '#narration/result/types.ts'
+import { momentOfRecord, type TraceMoment } from '#facts/trace/moment.ts'
 import { isLive } from '#store/live/live.ts'
 import { LOOK_AHEAD_MS } from '#store/session/lookAhead.ts'
 import { currentBranch } from '#store/session/session.ts'

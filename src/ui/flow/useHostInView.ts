@@ -1,6 +1,6 @@
 /** Scrolls Flow sideways to the host of an open popover, of the selected row, or of a shared moment's last action. */
-import { flowSheetOf } from '#derive/flow/sheet.ts'
-import { historyOf } from '#derive/history/history.ts'
+import { flowSheetOf } from '#views/flow/sheet.ts'
+import { historyOf } from '#facts/history/history.ts'
 import { isAtSharedMoment } from '#store/links/arrival.ts'
 import { selectedRowIndex } from '#store/playback/flowMoves.ts'
 import { playbackMoment, type Session } from '#store/session/session.ts'

@@ -1,4 +1,4 @@
-import { hostsAt } from '#derive/flow/bars.ts'
+import { hostsAt } from '#views/flow/bars.ts'
 import { playbackMoment } from '#store/session/session.ts'
 import { useMemo } from 'react'
 import { useBranch, useSession, useWords } from '../widgets/context.ts'

@@ -1,4 +1,4 @@
-import { flowSheetOf } from '#derive/flow/sheet.ts'
+import { flowSheetOf } from '#views/flow/sheet.ts'
 import { playbackMoment } from '#store/session/session.ts'
 import { useApp } from '../widgets/context.ts'
 import { usePlaybackCursor, useRerenderOnRecordsUpTo } from '../widgets/moment.ts'

@@ -1,5 +1,5 @@
 /** Lays out a comparison as a picture: its summary beside the diagrams of both runs, as on the page. */
-import type { FigureSet } from '#derive/figure/figureText.ts'
+import type { FigureSet } from '#views/figure/figureText.ts'
 import { sum } from 'd3'
 import type { ReactNode } from 'react'
 import type { ShownComparison } from '../diagram/shownFigure.ts'

@@ -1,7 +1,7 @@
 /** What an export says besides the run: the sender's note, and one line on the setup. */
 import type { Words } from '#content/locales/words.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
-import type { Annotations } from '#derive/figure/figureText.ts'
+import type { Annotations } from '#views/figure/figureText.ts'
 import { changedSettings } from '#features/whatIf/ui/ChangedSettings.tsx'
 import { sanitizeLinkText } from '#model/link/briefing.ts'
 import { MAX_INTRO_LENGTH } from '#model/link/intro.ts'

@@ -1,8 +1,8 @@
 /** The figure of what the page shows, or both figures of a comparison. */
-import { SIDES } from '#derive/compare/chapters.ts'
-import { figureOf } from '#derive/figure/figure.ts'
-import { type FigureSet, singleFigure } from '#derive/figure/figureText.ts'
-import { type Moment, momentAt, type MomentWords } from '#derive/moment/moment.ts'
+import { SIDES } from '#views/compare/chapters.ts'
+import { figureOf } from '#views/figure/figure.ts'
+import { type FigureSet, singleFigure } from '#views/figure/figureText.ts'
+import { type Moment, momentAt, type MomentWords } from '#views/moment/moment.ts'
 import { momentOf } from '#store/playback/moment.ts'
 import type { Session } from '#store/session/session.ts'
 import { spareHeightIn } from '../diagram/incident/fitting.ts'

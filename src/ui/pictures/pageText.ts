@@ -1,7 +1,7 @@
 /** What the page shows, as Mermaid or PlantUML. */
-import { figureText } from '#derive/figure/figureText.ts'
-import type { MomentWords } from '#derive/moment/moment.ts'
-import type { ExportFormat } from '#derive/text/diagramSyntax.ts'
+import { figureText } from '#views/figure/figureText.ts'
+import type { MomentWords } from '#views/moment/moment.ts'
+import type { ExportFormat } from '#narration/text/diagramSyntax.ts'
 import { showsFlow } from '#store/session/flow.ts'
 import type { Session } from '#store/session/session.ts'
 import { flowFigureOfPage, flowText } from '../flow/flowFigure.ts'

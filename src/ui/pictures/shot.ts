@@ -1,5 +1,5 @@
-import type { TimelineTarget } from '#derive/timeline/types.ts'
-import type { ViewOptions } from '#derive/view.ts'
+import type { TimelineTarget } from '#views/timeline/types.ts'
+import type { ViewOptions } from '#facts/settings/view.ts'
 import type { Lesson, Subject } from '#model/lesson/document.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'

@@ -1,5 +1,5 @@
 /** Draws what the page shows. Flow, a lesson, What if and a state chart give a slide, which copies the screen. */
-import type { Annotations } from '#derive/figure/figureText.ts'
+import type { Annotations } from '#views/figure/figureText.ts'
 import { type ReactNode, useState } from 'react'
 import { shownFigure } from '../diagram/shownFigure.ts'
 import { LossMap } from '../panels/explain/loss/LossMap.tsx'

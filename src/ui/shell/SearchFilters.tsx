@@ -1,6 +1,6 @@
 /** Menu of search filters: each adds its keyword to the search field or removes it. */
-import { appsAt } from '#derive/trace/seriesIndex.ts'
-import { PRESETS, toggleSearchFilter } from '#derive/search/query.ts'
+import { appsAt } from '#facts/trace/seriesIndex.ts'
+import { PRESETS, toggleSearchFilter } from '#views/search/query.ts'
 import { MESSAGE_KINDS } from '#model/messages/catalogue.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { shownCursor } from '#store/playback/selectedRow.ts'

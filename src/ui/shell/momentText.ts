@@ -1,8 +1,8 @@
 /** Describes the cursor's position for screen readers: `2.104 s, event 37 of 212, Offer, Master to Marathon`. */
 import type { Words } from '#content/locales/words.ts'
-import { type TraceParticipant, GROUP_BY_ROLE } from '#derive/records/participants.ts'
-import { runIndex } from '#derive/records/runIndex.ts'
-import { shownStepOf } from '#derive/trace/launchStep.ts'
+import { type TraceParticipant, GROUP_BY_ROLE } from '#facts/records/participants.ts'
+import { runIndex } from '#facts/records/runIndex.ts'
+import { shownStepOf } from '#facts/trace/launchStep.ts'
 import type { Branch } from '#store/session/session.ts'
 import { componentName, messageText } from '../widgets/names.ts'
 

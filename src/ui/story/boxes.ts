@@ -1,6 +1,6 @@
 /** Writes the state of each component into its box on the story's map. */
-import { freeOnAgent } from '#derive/story/amount.ts'
-import type { StoryRole } from '#derive/story/messages.ts'
+import { freeOnAgent } from '#narration/launchSteps/amount.ts'
+import type { StoryRole } from '#narration/launchSteps/messages.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { find } from './controls.ts'
 import type { Progress } from './progress.ts'

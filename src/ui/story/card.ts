@@ -1,5 +1,5 @@
 /** The landing page's card that explains the current message below the diagram. Screen readers announce its text. */
-import type { StoryMessage, StoryRole } from '#derive/story/messages.ts'
+import type { StoryMessage, StoryRole } from '#narration/launchSteps/messages.ts'
 import { element } from './controls.ts'
 import type { StoryWords } from './storyWords.ts'
 

@@ -1,5 +1,5 @@
 /** Draws over the boxes of the story's map: the links between them, the agent's CPU, and one message at a time. */
-import type { StoryMessage } from '#derive/story/messages.ts'
+import type { StoryMessage } from '#narration/launchSteps/messages.ts'
 import { type SvgNode, svgNode } from '../diagram/nodes.ts'
 import { arrow, block, placedAt, type Point, type Size, stepNumber } from './arrow.ts'
 import type { BoxRole } from './boxes.ts'

@@ -1,5 +1,5 @@
 /** What the story shows in a given state. The map, its boxes and the sequence all read this. */
-import type { StoryMessage } from '#derive/story/messages.ts'
+import type { StoryMessage } from '#narration/launchSteps/messages.ts'
 import type { StoryState } from './player.ts'
 
 export interface Progress {

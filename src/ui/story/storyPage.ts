@@ -5,7 +5,7 @@
  *   explains it.
  * - `end`: the whole launch is shown.
  */
-import { FIRST_MESSAGE, STEP_COUNT, type StoryMessage, storyOf } from '#derive/story/messages.ts'
+import { FIRST_MESSAGE, STEP_COUNT, type StoryMessage, storyOf } from '#narration/launchSteps/messages.ts'
 import type { LabHandover } from '#store/session/handover.ts'
 import { setVisibleTimeout } from '#store/playback/visibleTimeout.ts'
 import { writeBoxes } from './boxes.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { runOf } from '#content/scenarios/golden.fixture.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
-import { FIRST_MESSAGE, storyOf } from '#derive/story/messages.ts'
+import { FIRST_MESSAGE, storyOf } from '#narration/launchSteps/messages.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { newcomerOf } from './card.ts'
 import { storyWords } from './storyWords.ts'

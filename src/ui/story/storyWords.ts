@@ -9,9 +9,9 @@
 import { STORY_TEXTS } from '#content/locales/storyTexts.ts'
 import { LANGUAGES, nextLang } from '#content/locales/languages.ts'
 import { type Dictionary, FEATURES, type Lang, makeWords, type Params, type TextsOf } from '#content/locales/words.ts'
-import type { CpusAndMemory } from '#derive/story/amount.ts'
-import type { StoryMessage } from '#derive/story/messages.ts'
-import { amountText, cpusAndMemoryText } from '#derive/text/amounts.ts'
+import type { CpusAndMemory } from '#narration/launchSteps/amount.ts'
+import type { StoryMessage } from '#narration/launchSteps/messages.ts'
+import { amountText, cpusAndMemoryText } from '#narration/text/amounts.ts'
 
 /** `language` is not in the locale files. It labels the language button with the name of the next language. */
 export type StoryKey = keyof TextsOf<'story'> | 'language'

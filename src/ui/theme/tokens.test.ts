@@ -1,4 +1,4 @@
-import { areSimilarColors } from '#derive/trace/owners.ts'
+import { areSimilarColors } from '#facts/trace/owners.ts'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 

@@ -1,5 +1,5 @@
 /** The timeline's own controls: the end of a zoom, the rows out of view, and the top edge by which it is resized. */
-import { bottomOfRows, type PlacedRow } from '#derive/timeline/scene.ts'
+import { bottomOfRows, type PlacedRow } from '#views/timeline/scene.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { type ReactNode, type RefObject, useRef } from 'react'
 import { useStore } from 'zustand'

@@ -1,6 +1,6 @@
 /** The timeline's dialogs: its bars and marks as a table, and the legend (“key”) of diagram and timeline. */
-import { timelineTableRows } from '#derive/timeline/table.ts'
-import { BAR_VARIANTS, MARK_VARIANTS } from '#derive/timeline/types.ts'
+import { timelineTableRows } from '#views/timeline/table.ts'
+import { BAR_VARIANTS, MARK_VARIANTS } from '#views/timeline/types.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useMemo, useState } from 'react'
 import { DiagramKey } from '../diagram/DiagramKey.tsx'

@@ -2,10 +2,10 @@
  * The heads of the timeline's rows. That of an app, a job or a task has its state at the cursor and its menu. The
  * others have only a name, as do all in a comparison and in print (`isPlain`).
  */
-import type { PlacedRow } from '#derive/timeline/scene.ts'
-import type { TrackRow } from '#derive/timeline/types.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
-import { appsAt } from '#derive/trace/seriesIndex.ts'
+import type { PlacedRow } from '#views/timeline/scene.ts'
+import type { TrackRow } from '#views/timeline/types.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
+import { appsAt } from '#facts/trace/seriesIndex.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import type { ReactNode } from 'react'
 import { flushSync } from 'react-dom'

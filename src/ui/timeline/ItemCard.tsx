@@ -5,10 +5,10 @@
  * A click on the item pins its card. The card then also says why the item's task ended, and has a button that takes the
  * sequence diagram to the item's messages.
  */
-import type { Box, Glyph } from '#derive/timeline/scene.ts'
-import { taskEndAsOf, endText } from '#derive/timeline/taskBars.ts'
-import { momentText, periodText } from '#derive/timeline/times.ts'
-import type { TrackRow, SeenRun } from '#derive/timeline/types.ts'
+import type { Box, Glyph } from '#views/timeline/scene.ts'
+import { taskEndAsOf, endText } from '#views/timeline/taskBars.ts'
+import { momentText, periodText } from '#views/timeline/times.ts'
+import type { TrackRow, SeenRun } from '#views/timeline/types.ts'
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
 import { Button } from '../widgets/Button.tsx'
 import { useApp } from '../widgets/context.ts'

@@ -2,7 +2,7 @@
  * The timeline's legend, which texts and styles call its key. Each entry explains one style (variant) of bar or mark.
  * The Key dialog has all entries, and a printed timeline those for what it shows.
  */
-import { type BarVariant, MARK_VARIANTS, type MarkVariant } from '#derive/timeline/types.ts'
+import { type BarVariant, MARK_VARIANTS, type MarkVariant } from '#views/timeline/types.ts'
 import { cumsum } from 'd3'
 import { type ReactNode, useId } from 'react'
 import { textWidth } from '../widgets/textWidth.ts'

@@ -3,8 +3,8 @@
  * each `<svg>`, and D3 everything inside it. A scene is one row with its bars laid out as `boxes`. A target is what a
  * lesson points at: a task, or a whole row by its `track` name. It gets a frame.
  */
-import { type Area, bottomOfRows, type PlacedRow, type RowScene, type SceneContext } from '#derive/timeline/scene.ts'
-import type { TimelineTarget } from '#derive/timeline/types.ts'
+import { type Area, bottomOfRows, type PlacedRow, type RowScene, type SceneContext } from '#views/timeline/scene.ts'
+import type { TimelineTarget } from '#views/timeline/types.ts'
 import { max, min } from 'd3'
 import { memo, type ReactNode, useId, useLayoutEffect, useRef } from 'react'
 import { useOwnerColor } from '../widgets/useOwnerColor.ts'

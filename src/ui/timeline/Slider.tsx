@@ -3,9 +3,9 @@
  * an action opens that action's card, while a drag that begins there moves the cursor as it does elsewhere.
  */
 import { clamp } from '#base/clamp.ts'
-import type { TimeAxis } from '#derive/timeline/axis.ts'
-import { ACTION_LABELS_PX, ACTIONS_PX, itemAt, type RowScene } from '#derive/timeline/scene.ts'
-import type { SeenRun } from '#derive/timeline/types.ts'
+import type { TimeAxis } from '#views/timeline/axis.ts'
+import { ACTION_LABELS_PX, ACTIONS_PX, itemAt, type RowScene } from '#views/timeline/scene.ts'
+import type { SeenRun } from '#views/timeline/types.ts'
 import { type DOMAttributes, type PointerEvent, type ReactNode, useRef, useState } from 'react'
 import { describeMoment } from '../shell/momentText.ts'
 import { useApp, useGrowingBranch, useWords } from '../widgets/context.ts'

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { CUT_OFF } from '#derive/timeline/stories.fixture.ts'
+import { CUT_OFF } from '#views/timeline/stories.fixture.ts'
 import { pointAtTimeline, timelineView } from '#store/session/timelineView.ts'
 import { act, screen, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'

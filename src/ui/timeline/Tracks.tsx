@@ -5,9 +5,9 @@
  * A transparent overlay on top has the rows' heads and the scroll bar, and takes the pointer: a drag zooms, hovering
  * over a bar or mark (an item) shows a tooltip card, and a click pins that card.
  */
-import { bottomOfRows, itemAt, rowScene, rowsBetween } from '#derive/timeline/scene.ts'
-import type { PlacedRow, SceneContext } from '#derive/timeline/scene.ts'
-import type { TimelineTarget } from '#derive/timeline/types.ts'
+import { bottomOfRows, itemAt, rowScene, rowsBetween } from '#views/timeline/scene.ts'
+import type { PlacedRow, SceneContext } from '#views/timeline/scene.ts'
+import type { TimelineTarget } from '#views/timeline/types.ts'
 import type { Highlight } from '#store/session/highlight.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { type PointerEvent, type ReactNode, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'

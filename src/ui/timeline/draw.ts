@@ -1,5 +1,5 @@
 /**
- * Turns the rows of the timeline, a Gantt chart of the run, into SVG. `derive/timeline/scene.ts` has laid out each row
+ * Turns the rows of the timeline, a Gantt chart of the run, into SVG. `views/timeline/scene.ts` has laid out each row
  * as a `RowScene`: `boxes` place its bars (periods), `glyphs` its marks (instants), and `curves` are DRF shares.
  *
  *     the row's head (HTML) │ ▒▒████ label ████ ✕
@@ -8,10 +8,10 @@
  * An element's `variant` selects its style in `picture.module.css`. The variant `plate` is an opaque background.
  */
 import { clamp } from '#base/clamp.ts'
-import type { Task } from '#derive/history/types.ts'
-import { type Area, type RowScene, type SceneContext } from '#derive/timeline/scene.ts'
-import { type Label, latestFaultOf } from '#derive/timeline/sceneLabels.ts'
-import type { BarVariant, MarkVariant } from '#derive/timeline/types.ts'
+import type { Task } from '#facts/history/types.ts'
+import { type Area, type RowScene, type SceneContext } from '#views/timeline/scene.ts'
+import { type Label, latestFaultOf } from '#views/timeline/sceneLabels.ts'
+import type { BarVariant, MarkVariant } from '#views/timeline/types.ts'
 import { renderSvgNodes, type SvgNode, svgNode } from '../diagram/nodes.ts'
 import type { OwnerColor } from '../widgets/useOwnerColor.ts'
 import { fillOf, trackOpacityOf } from '../theme/fills.ts'

@@ -1,8 +1,8 @@
 /** Draws the ruler's line and times, and the folds behind the tracks. A fold is a quiet period that the axis compresses. */
 import { clamp } from '#base/clamp.ts'
-import { type Period, ticksOf, type TimeAxis } from '#derive/timeline/axis.ts'
-import { ACTION_LABELS_PX, ACTIONS_PX, type SceneContext } from '#derive/timeline/scene.ts'
-import { lengthText, tickText } from '#derive/timeline/times.ts'
+import { type Period, ticksOf, type TimeAxis } from '#views/timeline/axis.ts'
+import { ACTION_LABELS_PX, ACTIONS_PX, type SceneContext } from '#views/timeline/scene.ts'
+import { lengthText, tickText } from '#views/timeline/times.ts'
 import { textWidth } from '../widgets/textWidth.ts'
 import { renderSvgNodes } from '../diagram/nodes.ts'
 import { layer, pathNode, rectNode, textNode } from './draw.ts'

@@ -1,5 +1,5 @@
 /** Opens the card of an action: from its mark, or from a menu, which also serves the keyboard and has later actions. */
-import { momentText } from '#derive/timeline/times.ts'
+import { momentText } from '#views/timeline/times.ts'
 import { documentIndexes, type TimedEntry, timedEntries, timeOfEntry } from '#model/scenario/timedEntries.ts'
 import { isLive } from '#store/live/live.ts'
 import { advanceFurthestPosition } from '#store/session/seen.ts'

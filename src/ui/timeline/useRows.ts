@@ -2,18 +2,12 @@
  * Chooses and positions the timeline's rows. A workload (an app or job) has one row, which can unfold into rows for its
  * instances: by a click (`chosen`), when it is selected, or when a lesson points at it (`targets`).
  */
-import { workloadOwner } from '#derive/history/steps.ts'
-import { matchesValue } from '#derive/subjects/recordPattern.ts'
-import { ownerKey } from '#derive/trace/owners.ts'
-import {
-  matchesTargets,
-  buildTimelineRows,
-  doAllWorkloadsFit,
-  sideRows,
-  type Unfolding,
-} from '#derive/timeline/rows.ts'
-import { type PlacedRow, placeRows } from '#derive/timeline/scene.ts'
-import type { TrackRow } from '#derive/timeline/types.ts'
+import { workloadOwner } from '#facts/history/steps.ts'
+import { matchesValue } from '#views/subjects/recordPattern.ts'
+import { ownerKey } from '#facts/trace/owners.ts'
+import { matchesTargets, buildTimelineRows, doAllWorkloadsFit, sideRows, type Unfolding } from '#views/timeline/rows.ts'
+import { type PlacedRow, placeRows } from '#views/timeline/scene.ts'
+import type { TrackRow } from '#views/timeline/types.ts'
 import { comparisonStore } from '#store/compare/comparing.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { useMemo } from 'react'

@@ -1,4 +1,4 @@
-import { ownerKey } from '#derive/trace/owners.ts'
+import { ownerKey } from '#facts/trace/owners.ts'
 import { isPlayingRows } from '#store/playback/moment.ts'
 import { useState } from 'react'
 import { useOpenPanels, useSession } from '../widgets/context.ts'

@@ -1,5 +1,5 @@
 /** Zooms the timeline: a drag over a period, a pinch, or Ctrl and the wheel. A sideways wheel pans. */
-import { type TimeAxis, windowBetween } from '#derive/timeline/axis.ts'
+import { type TimeAxis, windowBetween } from '#views/timeline/axis.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { type PointerEvent, type RefObject, useRef, useState } from 'react'
 import { useListener } from '../widgets/useListener.ts'

@@ -1,9 +1,9 @@
 /** Translated names of components, messages and states. */
-import type { MessageType } from '#derive/records/runIndex.ts'
-import type { Dialect } from '#derive/view.ts'
+import type { MessageType } from '#facts/records/runIndex.ts'
+import type { Dialect } from '#facts/settings/view.ts'
 import type { Words } from '#content/locales/words.ts'
 
-export { componentName, frameworkName, shortOffer, shortTaskId, stateText } from '#derive/text/names.ts'
+export { componentName, frameworkName, shortOffer, shortTaskId, stateText } from '#narration/text/names.ts'
 
 /** `dialect` picks the naming: `figure` gives translated plain labels, the others the names of a Mesos API. */
 export function messageText(words: Words, { name, figure, entry }: MessageType, dialect: Dialect): string {

@@ -1,4 +1,4 @@
-import { ownerColorIndex, type Owner } from '#derive/trace/owners.ts'
+import { ownerColorIndex, type Owner } from '#facts/trace/owners.ts'
 import { useCallback } from 'react'
 import { useSessionShallow } from './context.ts'
 

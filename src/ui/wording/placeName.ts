@@ -1,5 +1,5 @@
 import type { Words } from '#content/locales/words.ts'
-import type { PlaceName } from '#derive/cluster/places.ts'
+import type { PlaceName } from '#narration/cluster/places.ts'
 
 /** The heading of a rack or zone: `Zone west, Rack a`. */
 export function placeName(words: Words, { zone, rack }: PlaceName): string {

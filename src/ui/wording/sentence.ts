@@ -1,8 +1,8 @@
-/** Says in a sentence what a record of the trace is, from the record alone. `derive/steps` explains it within its run. */
+/** Says in a sentence what a record of the trace is, from the record alone. `views/steps` explains it within its run. */
 import type { Words } from '#content/locales/words.ts'
-import type { MessageType } from '#derive/records/runIndex.ts'
+import type { MessageType } from '#facts/records/runIndex.ts'
 import type { TraceRecord } from '#model/trace/records.ts'
-import { timerName } from '#derive/text/names.ts'
+import { timerName } from '#narration/text/names.ts'
 import { componentName, messageText, shortTaskId, stateText } from '../widgets/names.ts'
 import { actionName } from './actionName.ts'
 

@@ -1,10 +1,10 @@
 // @module-tag long
 /** Stops each generated run at several times, and compares the summaries. */
 import { wordsFor } from '#content/locales/allLanguages.ts'
-import { summaryOverviewOf } from '#derive/contest/summaryOverview.ts'
-import { scenarioOf } from '#derive/overview/overview.fixture.ts'
-import { chapterFacts, scanOf } from '#derive/overview/overview.ts'
-import { chapterHeading } from '#derive/overview/summary.ts'
+import { summaryOverviewOf } from '#narration/contest/summaryOverview.ts'
+import { scenarioOf } from '#narration/chapters/overview.fixture.ts'
+import { chapterFacts, scanOf } from '#narration/chapters/overview.ts'
+import { chapterHeading } from '#narration/chapters/summary.ts'
 import { simulate } from '#sim/simulate.ts'
 import { max } from 'd3'
 import { describe, expect, it } from 'vitest'

@@ -1,6 +1,6 @@
 /** Checks why each task is said to have ended: the scenario must have what that cause needs. */
 import type { Action, Scenario } from '#model/scenario/types.ts'
-import type { EndCause, EndStep, History, Task } from '#derive/history/types.ts'
+import type { EndCause, EndStep, History, Task } from '#facts/history/types.ts'
 
 interface Ended {
   readonly task: Task

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { act, cluster, submit } from '#derive/overview/chapters.fixture.ts'
-import { scenarioOf } from '#derive/overview/overview.fixture.ts'
+import { act, cluster, submit } from '#narration/chapters/chapters.fixture.ts'
+import { scenarioOf } from '#narration/chapters/overview.fixture.ts'
 import { factsOfRun, falseFacts } from './chapterFacts.fixture.ts'
 import { uncaughtFields } from './fieldChecks.fixture.ts'
 import { LOST_CHECKS, REASON_CHECKS } from './lostFacts.fixture.ts'

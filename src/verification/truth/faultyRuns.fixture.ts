@@ -1,6 +1,6 @@
 /** Seeded runs of one plain app: two faults and a loss of messages overlap with one request. */
 import { makeRng, nextInt } from '#base/rng.ts'
-import { act, cluster, submit } from '#derive/overview/chapters.fixture.ts'
+import { act, cluster, submit } from '#narration/chapters/chapters.fixture.ts'
 import { pick } from '../fuzz/cluster.ts'
 
 const AGENTS = ['agent-1', 'agent-2', 'agent-3']

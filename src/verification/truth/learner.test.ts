@@ -1,8 +1,8 @@
 // @module-tag long
 import { beforeAll, describe, expect, it } from 'vitest'
-import { historyOf } from '#derive/history/history.ts'
-import { violations } from '#derive/overview/laws.fixture.ts'
-import { overviewIn } from '#derive/overview/overview.fixture.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { violations } from '#narration/chapters/laws.fixture.ts'
+import { overviewIn } from '#narration/chapters/overview.fixture.ts'
 import { simulate } from '#sim/simulate.ts'
 import { checkedRun } from './checkedRun.fixture.ts'
 import { failedExperiments } from './experiments.fixture.ts'

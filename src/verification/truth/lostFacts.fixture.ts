@@ -1,7 +1,7 @@
 /** The checks of each field of `LostTasks` and `EndReason`. Of the code that makes them, only types are imported. */
 import { isTerminal } from '#model/taskState.ts'
-import type { EndReason, LostTasks } from '#derive/overview/lostTasks.ts'
-import type { Task } from '#derive/history/types.ts'
+import type { EndReason, LostTasks } from '#narration/chapters/lostTasks.ts'
+import type { Task } from '#facts/history/types.ts'
 import type { FieldChecks } from './fieldChecks.fixture.ts'
 import { type Ledger, statesAt, type TaskState } from './ledger.fixture.ts'
 import { CAUSES, endOf, hasMasterState, siblingsOf, statesOf } from './taskFacts.fixture.ts'

@@ -3,9 +3,9 @@
  * that it finds. Sentences are found by their keys, so rewording one does not turn its check off.
  */
 import TEXTS from '#content/locales/en/chapters.ts'
-import { read } from '#derive/overview/chapters.fixture.ts'
-import { timelineOf } from '#derive/waits/timeline.ts'
-import { explain } from '#derive/why/explain.ts'
+import { read } from '#narration/chapters/chapters.fixture.ts'
+import { timelineOf } from '#facts/waits/timeline.ts'
+import { explain } from '#facts/why/explain.ts'
 import { isAliveAt, recordedRun, type RecordedTask, stateAt } from './recordedRun.fixture.ts'
 
 /** A line does not date what follows its start within a second, and rounds times to tenths. */

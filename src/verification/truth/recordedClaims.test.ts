@@ -11,7 +11,9 @@ const SEEDS = seeds(40)
 const STORED = ['lost-drain', 'just-marked', 'full-wait', 'second-host', 'one-for-all', 'old-count']
 
 const stored = (name: string) =>
-  JSON.parse(readFileSync(new URL(`../../derive/overview/__cases__/statements/${name}.json`, import.meta.url), 'utf8'))
+  JSON.parse(
+    readFileSync(new URL(`../../narration/chapters/__cases__/statements/${name}.json`, import.meta.url), 'utf8'),
+  )
 
 const verdictsOf = (claims) => new Map(Object.values(CHECKS).map((check) => [check, check(claims)]))
 const bySeed = new Map(SEEDS.map((seed) => [seed, once(() => verdictsOf(claimsOf(faultyRun(seed))))]))

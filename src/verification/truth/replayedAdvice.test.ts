@@ -6,7 +6,7 @@ import { FULL_BUDGET } from '#analysis/why/budget.ts'
 import { findFixes } from '#analysis/why/fixes.ts'
 import { momentOf } from '#analysis/why/incidents.fixture.ts'
 import { getOrAdd } from '#base/collections.ts'
-import { explain } from '#derive/why/explain.ts'
+import { explain } from '#facts/why/explain.ts'
 import { relapseAfter } from './lastingFixes.fixture.ts'
 import {
   adviceOf,

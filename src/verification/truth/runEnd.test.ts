@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { TraceStore } from '#model/trace/store.ts'
 import { startRun } from '#sim/simulate.ts'
-import { scenarioOf } from '#derive/overview/overview.fixture.ts'
+import { scenarioOf } from '#narration/chapters/overview.fixture.ts'
 import { HAS_DEFAULT_SEEDS, savedRun, seeds } from './seeds.fixture.ts'
 import { userRun } from './userRun.fixture.ts'
 

@@ -1,10 +1,10 @@
 /** All that the test of truth checks for one seed. */
 import type { Explanation, Subject, Why } from '#model/explanation.ts'
-import { violations } from '#derive/overview/laws.fixture.ts'
-import { overviewIn } from '#derive/overview/overview.fixture.ts'
+import { violations } from '#narration/chapters/laws.fixture.ts'
+import { overviewIn } from '#narration/chapters/overview.fixture.ts'
 import { checkedRun, subjectOf } from './checkedRun.fixture.ts'
 import { failedExperiments } from './experiments.fixture.ts'
-import { explain } from '#derive/why/explain.ts'
+import { explain } from '#facts/why/explain.ts'
 import { untoldOutages } from './untoldOutages.fixture.ts'
 
 export interface Verdict {

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { range } from 'd3'
 import { beforeEach } from 'vitest'
-import { scenarioOf } from '#derive/overview/overview.fixture.ts'
+import { scenarioOf } from '#narration/chapters/overview.fixture.ts'
 import { generatedRuns } from './generatedRuns.fixture.ts'
 
 const { PROPERTY_SEED, RUN_SEED, SEEDS, SOAK } = process.env

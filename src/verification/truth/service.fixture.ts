@@ -8,9 +8,9 @@ import { ownerOfTaskId } from '#model/taskOwner.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { isInDeployment } from '#sim/components/marathon/data.ts'
 import { simulate, startRun } from '#sim/simulate.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { serviceAt } from '#derive/history/service.ts'
-import { stepAt } from '#derive/history/steps.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { serviceAt } from '#facts/history/service.ts'
+import { stepAt } from '#facts/history/steps.ts'
 import { schedulerIn } from './world.fixture.ts'
 
 const PASSES = { 200: true, connected: true }

@@ -4,8 +4,8 @@
  */
 import type { TraceStore } from '#model/trace/store.ts'
 import { startRun } from '#sim/simulate.ts'
-import type { Shortfall } from '#derive/history/service.ts'
-import type { Workload } from '#derive/history/types.ts'
+import type { Shortfall } from '#facts/history/service.ts'
+import type { Workload } from '#facts/history/types.ts'
 import type { FieldChecks } from './fieldChecks.fixture.ts'
 import { type Ledger, stateAfter } from './ledger.fixture.ts'
 import { Observer } from './service.fixture.ts'

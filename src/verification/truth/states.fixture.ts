@@ -8,7 +8,7 @@ import type { MarathonData } from '#sim/components/marathon/data.ts'
 import type { InstanceRecord } from '#sim/components/marathon/store.ts'
 import type { MasterData, TaskRecord } from '#sim/components/master/data.ts'
 import type { WorldView } from '#sim/kernel/definition.ts'
-import type { ComponentState, History, Task, TaskStep, Workload } from '#derive/history/types.ts'
+import type { ComponentState, History, Task, TaskStep, Workload } from '#facts/history/types.ts'
 import { isAlive as lives, schedulerIn } from './world.fixture.ts'
 
 /** Collects what is false, as sentences. */

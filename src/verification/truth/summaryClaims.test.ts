@@ -1,9 +1,9 @@
 /** Runs in which a line of the summary once claimed too much, each with variants of the same kind. */
 import { wordsFor } from '#content/locales/allLanguages.ts'
-import { summaryOverviewOf } from '#derive/contest/summaryOverview.ts'
-import { act, cluster, submit } from '#derive/overview/chapters.fixture.ts'
-import { overviewOfRun, scenarioOf } from '#derive/overview/overview.fixture.ts'
-import { summaryLines } from '#derive/overview/summary.ts'
+import { summaryOverviewOf } from '#narration/contest/summaryOverview.ts'
+import { act, cluster, submit } from '#narration/chapters/chapters.fixture.ts'
+import { overviewOfRun, scenarioOf } from '#narration/chapters/overview.fixture.ts'
+import { summaryLines } from '#narration/chapters/summary.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
 import { savedRun } from './seeds.fixture.ts'

@@ -1,8 +1,8 @@
 /** The checks of each field of `Instances` and `EndedTasks`. Of the code that makes them, only types are imported. */
 import { isTerminal } from '#model/taskState.ts'
-import type { EndedTasks } from '#derive/history/endedTasks.ts'
-import type { Goal, Instances } from '#derive/history/instances.ts'
-import type { Task } from '#derive/history/types.ts'
+import type { EndedTasks } from '#facts/history/endedTasks.ts'
+import type { Goal, Instances } from '#facts/history/instances.ts'
+import type { Task } from '#facts/history/types.ts'
 import type { FieldChecks } from './fieldChecks.fixture.ts'
 import { type Ledger, stateAfter, statesAt, type TaskState } from './ledger.fixture.ts'
 

@@ -1,10 +1,10 @@
 import { sum } from 'd3'
-import { WORDS } from '#derive/diagram/diagram.fixture.ts'
-import { overviewOf } from '#derive/overview/overview.ts'
-import { summaryLines } from '#derive/overview/summary.ts'
-import { resultAt } from '#derive/result/result.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { serviceOutagesOf } from '#derive/history/service.ts'
+import { WORDS } from '#views/diagram/diagram.fixture.ts'
+import { overviewOf } from '#narration/chapters/overview.ts'
+import { summaryLines } from '#narration/chapters/summary.ts'
+import { resultAt } from '#narration/result/result.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { serviceOutagesOf } from '#facts/history/service.ts'
 
 /** The outages that the result at their end, or the summary of the run, does not tell. */
 export function untoldOutages({ trace, scenario }): readonly string[] {

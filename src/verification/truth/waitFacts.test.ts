@@ -14,8 +14,8 @@ import { SHAPES } from '#analysis/why/retold/shapes.fixture.ts'
 import type { Retold } from '#analysis/why/retold/table.fixture.ts'
 import { once } from '#base/once.ts'
 import { describe, expect, it } from 'vitest'
-import { diagnose, explain, pendingWorkloadOf } from '#derive/why/explain.ts'
-import { historyOf } from '#derive/history/history.ts'
+import { diagnose, explain, pendingWorkloadOf } from '#facts/why/explain.ts'
+import { historyOf } from '#facts/history/history.ts'
 import { falseFields, uncaughtFields } from './fieldChecks.fixture.ts'
 import { FORECAST_FACTS, futureOf } from './forecastFacts.fixture.ts'
 import { WAIT_FACTS } from './waitFacts.fixture.ts'
@@ -39,7 +39,7 @@ function situationOf({ title, document: given, subject, at }: Retold) {
 
 function storedCase([title, app]: readonly string[]): Retold {
   const document = JSON.parse(
-    readFileSync(new URL(`../../derive/overview/__cases__/statements/${title}.json`, import.meta.url), 'utf8'),
+    readFileSync(new URL(`../../narration/chapters/__cases__/statements/${title}.json`, import.meta.url), 'utf8'),
   )
   return { title, document, subject: { app }, at: document.untilMs / 1000 } as Retold
 }

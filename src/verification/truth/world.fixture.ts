@@ -26,7 +26,7 @@ import type { WorldView } from '#sim/kernel/definition.ts'
 import { findEntries } from '#sim/kernel/queue.ts'
 import type { Run } from '#sim/kernel/run.ts'
 import type { Timer } from '#sim/kernel/world.ts'
-import type { Workload } from '#derive/history/types.ts'
+import type { Workload } from '#facts/history/types.ts'
 
 /** The directions of links on which the kernel drops messages. */
 export const cutsOf = (run: Run): ReadonlySet<string> => run['sim'].world.faults.cuts

@@ -1,5 +1,5 @@
 // Runs of one scenario, cut at different lengths; their first records are equal.
-import { componentsOf } from '#derive/trace/components.ts'
+import { componentsOf } from '#facts/trace/components.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { TraceStore } from '#model/trace/store.ts'

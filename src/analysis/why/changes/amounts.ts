@@ -6,7 +6,7 @@
  */
 import { pushTo } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
-import { executorShare } from '#derive/why/processDemand.ts'
+import { executorShare } from '#facts/why/processDemand.ts'
 import type { FixFacts } from '#model/fixes.ts'
 import type { DiskNeed } from '#model/marathon/disks.ts'
 import { formatMilli, quantities, resourcesOf, toMilli } from '#model/resources.ts'

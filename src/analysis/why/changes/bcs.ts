@@ -1,5 +1,5 @@
 /** Proposes changes for a process of Tencent's BCS. It cannot be updated here, and gives up a launch that finds no room. */
-import { executorShare } from '#derive/why/processDemand.ts'
+import { executorShare } from '#facts/why/processDemand.ts'
 import { fieldInAnyCase } from '#model/bcs/keyCase.ts'
 import type { ScalarName } from '#model/shortages.ts'
 import { type Change, combineChanges, type WaitProblem } from './change.ts'

@@ -1,5 +1,5 @@
 /** Proposes changes for a BCS process that its constraints keep waiting. `update.ts` adds the resubmission. */
-import { sitesOfAgents } from '#derive/why/agentSnapshots.ts'
+import { sitesOfAgents } from '#facts/why/agentSnapshots.ts'
 import { alternativesText, hasUsableOperand, OPERAND_TYPES, operandsOf } from '#model/bcs/constraintEntry.ts'
 import { fieldInAnyCase } from '#model/bcs/keyCase.ts'
 import type { ConstraintEntry } from '#model/bcs/process.ts'

@@ -1,6 +1,6 @@
 /** Locates a waiting BCS process and its keys in the scenario, so that fixes can patch them. */
 import { isPlainObject } from '#base/json.ts'
-import { processSubmission } from '#derive/why/processSubmission.ts'
+import { processSubmission } from '#facts/why/processSubmission.ts'
 import { keyInAnyCase } from '#model/bcs/keyCase.ts'
 import { valueAt } from '#model/pointer.ts'
 import { appIdOf, type WaitProblem } from './change.ts'

@@ -4,8 +4,8 @@
  * actions, which are timed events such as restarting an agent.
  */
 import { must } from '#base/assert.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { PendingWorkload } from '#derive/why/pendingWorkload.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
+import type { PendingWorkload } from '#facts/why/pendingWorkload.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import type { FixKind, FixFacts, FixLabel } from '#model/fixes.ts'
 import type { Explanation } from '#model/explanation.ts'

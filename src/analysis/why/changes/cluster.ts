@@ -5,11 +5,11 @@
  * that the user asks about. `callbackMs` is the time that a scheduler takes to process a message.
  */
 import { sameJson } from '#base/json.ts'
-import { designAgent } from '#derive/why/newAgent.ts'
-import { agentSnapshots, agentsStartedBy, sitesOfAgents } from '#derive/why/agentSnapshots.ts'
-import { runningScheduler } from '#derive/why/connections.ts'
-import { isSuppressed } from '#derive/why/refusals.ts'
-import { batchPendingWorkload } from '#derive/why/pendingWorkload.ts'
+import { designAgent } from '#facts/why/newAgent.ts'
+import { agentSnapshots, agentsStartedBy, sitesOfAgents } from '#facts/why/agentSnapshots.ts'
+import { runningScheduler } from '#facts/why/connections.ts'
+import { isSuppressed } from '#facts/why/refusals.ts'
+import { batchPendingWorkload } from '#facts/why/pendingWorkload.ts'
 import type { Demand } from '#model/demand.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import { scalarMilli } from '#model/resources.ts'

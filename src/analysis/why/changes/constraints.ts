@@ -5,8 +5,8 @@
  * `settings` has the app's values and their paths in the scenario; `podPath` is set only for a pod. An app writes a
  * constraint as [field, operator, value], and a pod as { fieldName, operator, value }.
  */
-import { agentsStartedBy, siteOf } from '#derive/why/agentSnapshots.ts'
-import { listsConstraint } from '#derive/why/declineFacts.ts'
+import { agentsStartedBy, siteOf } from '#facts/why/agentSnapshots.ts'
+import { listsConstraint } from '#facts/why/declineFacts.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import { distinctFieldValues } from '#model/marathon/hosts.ts'
 import { type PatchOperation } from '#model/patch.ts'

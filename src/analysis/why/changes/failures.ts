@@ -4,7 +4,7 @@
  * `cost` that says how drastic it is (default 1). A change that `preventsFailures` is shown even if the app starts no
  * sooner. The problem's `workload` is the waiting app, and `appState` what the scheduler has recorded about it.
  */
-import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
+import { agentsStartedBy } from '#facts/why/agentSnapshots.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
 import { agentIdsOf } from '#model/scenario/agent.ts'

@@ -3,8 +3,8 @@
  * agents have 4, 4 and 3 free, that is 3 CPUs; with 4, one instance would be missing. Amounts are in thousandths.
  */
 import { partitionPoint } from '#base/search.ts'
-import { instancesPerAgent } from '#derive/why/newAgent.ts'
-import { MAX_LISTED_AGENTS } from '#derive/why/nearest.ts'
+import { instancesPerAgent } from '#facts/why/newAgent.ts'
+import { MAX_LISTED_AGENTS } from '#facts/why/nearest.ts'
 import type { AgentCapacity } from '#model/explanation.ts'
 import { formatMilli, quantities, resourcesOf } from '#model/resources.ts'
 import { SCALARS, type ScalarName } from '#model/shortages.ts'

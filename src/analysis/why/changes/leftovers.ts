@@ -2,8 +2,8 @@
  * Proposes to release what an abandoned framework has left on agents: its reservations, and the tasks of its dead
  * scheduler. Each change is a JSON Patch of the scenario, with a label for the user and a cost for sorting (default 1).
  */
-import { type Leftover, leftoversOf } from '#derive/why/leftovers.ts'
-import { makeFitSearch } from '#derive/why/search.ts'
+import { type Leftover, leftoversOf } from '#facts/why/leftovers.ts'
+import { makeFitSearch } from '#facts/why/search.ts'
 import type { FixFacts } from '#model/fixes.ts'
 import { splitByReservation } from '#model/reservations.ts'
 import { formatResources, type Resources, withRole } from '#model/resources.ts'

@@ -4,8 +4,8 @@
  * scenario; `podPath` is set only for a pod. `appState` is what the scheduler recorded about the app (`workload`).
  * `makeChange` takes the patch, the label's key and the label's parameters.
  */
-import { instanceBehavior, isMarathonProtocol } from '#derive/why/behavior.ts'
-import { hasCheckTimedOut } from '#derive/why/failures.ts'
+import { instanceBehavior, isMarathonProtocol } from '#facts/why/behavior.ts'
+import { hasCheckTimedOut } from '#facts/why/failures.ts'
 import { actsOn } from '#model/actions/traits.ts'
 import { hostWarningsAt } from '#model/warnings/hosts.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'

@@ -1,6 +1,6 @@
 /** Proposes to force requests that Marathon refused because a deployment had locked the app. */
-import type { TraceMoment } from '#derive/trace/moment.ts'
-import { requestOf } from '#derive/why/rejectedSubmission.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
+import { requestOf } from '#facts/why/rejectedSubmission.ts'
 import { appIdOfAction, isForced, withForce } from '#model/marathon/appRequest.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'

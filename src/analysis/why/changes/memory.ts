@@ -3,7 +3,7 @@
  * (`cost`) are tried first. A process has a request (`mem`), which an offer must cover, and may have a higher limit.
  * `problem.workload` is the app, and its `demand.scalars` are the requests of one instance, in thousandths.
  */
-import { behaviorPerProcess } from '#derive/why/behavior.ts'
+import { behaviorPerProcess } from '#facts/why/behavior.ts'
 import { objectAt, textAt } from '#model/import/dump/values.ts'
 import { type WaitProblem, type Change, makeChange, combineChanges } from './change.ts'
 import { anotherAgent, withAddedAgent } from './cluster.ts'

@@ -1,6 +1,6 @@
 /** Proposes to add an app's fixed host ports to the `--resources` of existing agents, which needs their restart. */
-import { agentsStartedBy, sitesOfAgents } from '#derive/why/agentSnapshots.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import { agentsStartedBy, sitesOfAgents } from '#facts/why/agentSnapshots.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import type { AgentCapacity } from '#model/explanation.ts'
 import { dependsOnOtherInstances } from '#model/demand.ts'
 import { DCOS_PORTS, DCOS_ROLE } from '#model/import/dcos.ts'

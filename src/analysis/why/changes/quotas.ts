@@ -3,8 +3,8 @@
  * the user and a cost for sorting (default 1). A `WaitProblem` holds the app or job that waits (`workload`), the
  * diagnosed cause (`explanation`), and the `moment` of the simulated run that the user asks about.
  */
-import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
-import { quotasAt } from '#derive/why/quota.ts'
+import { agentsStartedBy } from '#facts/why/agentSnapshots.ts'
+import { quotasAt } from '#facts/why/quota.ts'
 import type { Demand } from '#model/demand.ts'
 import { formatMilli, scalarMilli } from '#model/resources.ts'
 import { addActionOp, type WaitProblem, type Change, makeChange, namesIn, type ChangesByCause } from './change.ts'

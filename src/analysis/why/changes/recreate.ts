@@ -3,8 +3,8 @@
  * persistent volume, and an upgrade strategy without over-capacity may never replace an instance that is still waiting.
  */
 import { type Fields, listOf, sameJson } from '#base/json.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { tasksUntil } from '#derive/history/steps.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { tasksUntil } from '#facts/history/steps.ts'
 import { DCOS_FEATURES } from '#model/import/dcos.ts'
 import { EMPTY_CLUSTER } from '#model/marathon/answer.ts'
 import { ValidationErrors } from '#model/marathon/errors.ts'

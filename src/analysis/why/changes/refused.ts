@@ -5,7 +5,7 @@
  * document.
  */
 import { asTexts } from '#base/json.ts'
-import { runningScheduler } from '#derive/why/connections.ts'
+import { runningScheduler } from '#facts/why/connections.ts'
 import type { FixFacts } from '#model/fixes.ts'
 import { valueAt } from '#model/pointer.ts'
 import { ACTION_GAP_MS, addActionOp, type Change, makeChange, setInFrameworkOp, type WaitProblem } from './change.ts'

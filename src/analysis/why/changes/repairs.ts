@@ -6,10 +6,10 @@
  * `makeChange` takes the patch, the key of the label for the user, and the values that fill in the label.
  * `explanation.why` is the diagnosed cause of the wait, and `facts.how` its variant (listed in model/whyFacts.ts).
  */
-import { historyOf } from '#derive/history/history.ts'
-import { stateInMaster, runningScheduler, hasExited, isSchedulerGone } from '#derive/why/connections.ts'
-import { maintenanceOf } from '#derive/why/maintenance.ts'
-import { agentsStartedBy, hasLeftCluster, agentSnapshots } from '#derive/why/agentSnapshots.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { stateInMaster, runningScheduler, hasExited, isSchedulerGone } from '#facts/why/connections.ts'
+import { maintenanceOf } from '#facts/why/maintenance.ts'
+import { agentsStartedBy, hasLeftCluster, agentSnapshots } from '#facts/why/agentSnapshots.ts'
 import type { Site } from '#model/marathon/constraints.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
 import {

@@ -1,4 +1,4 @@
-/** Statuses: how many instances serve, and a clause for each unusual group (derive/text/censusText.ts). */
+/** Statuses: how many instances serve, and a clause for each unusual group (narration/text/censusText.ts). */
 export default {
   'census.running': '{serving} of {wanted} running',
   'census.started': '{serving} of {wanted} started',

@@ -1,4 +1,4 @@
-/** The parts of the sentence that states lost service (`derive/text/serviceText.ts`). */
+/** The parts of the sentence that states lost service (`narration/text/serviceText.ts`). */
 export default {
   'service.clause': '{app} {periods}',
   'service.loop': '{app} {periods}, and again and again after that, because it keeps failing',

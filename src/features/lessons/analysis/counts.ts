@@ -2,9 +2,9 @@
  * Counts instances and tasks over time, as step functions. The judge of a challenge (judge.ts) checks conditions such
  * as "3 instances of /web run" against them.
  */
-import { historyOf } from '#derive/history/history.ts'
-import { isProcessRunning, stepAt } from '#derive/history/steps.ts'
-import type { InstanceCounts, Task } from '#derive/history/types.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { isProcessRunning, stepAt } from '#facts/history/steps.ts'
+import type { InstanceCounts, Task } from '#facts/history/types.ts'
 import type { JudgedRun } from './judgedRun.ts'
 
 /** `count` holds from `atMs` until the next step; it is null while the app does not exist. */

@@ -3,7 +3,7 @@
  * goal. Also reads apps from the run's trace, which has a series of snapshots (`AppPoint`s) for each app.
  */
 import { Replay } from '#analysis/why/replay.ts'
-import { appsAt } from '#derive/trace/seriesIndex.ts'
+import { appsAt } from '#facts/trace/seriesIndex.ts'
 import { type Resources, resourcesOf } from '#model/resources.ts'
 import { addedAgent, submittedTasks } from '#model/scenario/action.ts'
 import type { JsonDocument } from '#model/scenario/document.ts'

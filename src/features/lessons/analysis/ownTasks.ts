@@ -9,9 +9,9 @@
  *
  * A task of an app counts if the lesson's run ends with that app.
  */
-import { historyOf } from '#derive/history/history.ts'
-import type { Task } from '#derive/history/types.ts'
-import { taskIdsOf } from '#derive/why/batchTasks.ts'
+import { historyOf } from '#facts/history/history.ts'
+import type { Task } from '#facts/history/types.ts'
+import { taskIdsOf } from '#facts/why/batchTasks.ts'
 import { type JudgedRun, batchTaskSpecs } from './judgedRun.ts'
 
 /** `count`: the number of tasks that the lesson's scenario gives the framework. */

@@ -1,7 +1,7 @@
 /** Judges the conditions of a lesson's goal that must hold throughout a period, such as "no task of /web fails". */
 import { recordsNamed } from '#analysis/recordsNamed.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { serviceIn } from '#derive/history/service.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { serviceIn } from '#facts/history/service.ts'
 import type { GoalCondition, ItemVerdict } from '#model/lesson/goal.ts'
 import type { JudgedRun } from './judgedRun.ts'
 import type { StateCondition } from './states.ts'

@@ -1,6 +1,6 @@
 import { PLAYGROUND } from '#content/scenarios/playground.ts'
 import { DEMO } from '#features/lessons/content/lessons/demo.ts'
-import { findPartPositions } from '#features/lessons/derive/lessonProgress.ts'
+import { findPartPositions } from '#features/lessons/views/lessonProgress.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
 import { applyPatch, makePatch } from '#model/patch.ts'
 import { withAction } from '#model/scenario/edit.ts'

@@ -6,7 +6,7 @@
  */
 import { sameJson } from '#base/json.ts'
 import type { Result } from '#base/result.ts'
-import { lessonProgress } from '#features/lessons/derive/lessonProgress.ts'
+import { lessonProgress } from '#features/lessons/views/lessonProgress.ts'
 import { coded } from '#model/errors/coded.ts'
 import { hasEnding, type Lesson } from '#model/lesson/document.ts'
 import { parseLesson } from '#model/lesson/parse.ts'

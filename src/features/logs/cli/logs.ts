@@ -14,13 +14,13 @@ import {
   logChapters,
   mainChapter,
   type SayLogs,
-} from '#features/logs/derive/cases.ts'
+} from '#features/logs/narration/cases.ts'
 import {
   describePostedDocuments,
   readingSummary,
   logSideNotes,
   unexplainedSummary,
-} from '#features/logs/derive/summary.ts'
+} from '#features/logs/narration/summary.ts'
 import { type ReadLogsResult, readLogs } from '#features/logs/model/readLogs.ts'
 import type { LogLine, LogReport } from '#features/logs/model/report.ts'
 

@@ -1,7 +1,7 @@
 // @module-tag long
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
-import { overviewOf } from '#derive/overview/overview.ts'
+import { overviewOf } from '#narration/chapters/overview.ts'
 import { LOG_CAUSES } from '#features/logs/model/causes.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'

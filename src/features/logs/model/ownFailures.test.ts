@@ -1,6 +1,6 @@
 /** The simulator's status messages, written as Marathon logs them, have the cause that `explain` names. */
 import { cluster, momentOf, submit } from '#analysis/why/incidents.fixture.ts'
-import { explain } from '#derive/why/explain.ts'
+import { explain } from '#facts/why/explain.ts'
 import { LAUNCH_STEPS } from '#model/launchFailures.ts'
 import { expect, it } from 'vitest'
 import { marathon, report, status, T } from './logs.fixture.ts'

@@ -1,6 +1,6 @@
 import { wordsFor } from '#content/locales/allLanguages.ts'
-import { buildLogCaption, logChapters } from '#features/logs/derive/cases.ts'
-import { logRows } from '#features/logs/derive/rows.ts'
+import { buildLogCaption, logChapters } from '#features/logs/narration/cases.ts'
+import { logRows } from '#features/logs/views/rows.ts'
 import * as fc from 'fast-check'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'

@@ -1,7 +1,7 @@
 /** Logs in `samples/`, written from the programs' log statements, that were once read wrongly. */
 import { wordsFor } from '#content/locales/allLanguages.ts'
-import { buildLogCaption, logChapters, mainChapter } from '#features/logs/derive/cases.ts'
-import { logRows } from '#features/logs/derive/rows.ts'
+import { buildLogCaption, logChapters, mainChapter } from '#features/logs/narration/cases.ts'
+import { logRows } from '#features/logs/views/rows.ts'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { F, glog, marathon, report, T } from './logs.fixture.ts'

@@ -1,7 +1,7 @@
 /** Dialog that parses the user's real Mesos and Marathon logs in a worker, and draws the task launches found there. */
 import { SAMPLE_LOGS } from '#features/logs/content/sampleLogs.ts'
-import { logChapters } from '#features/logs/derive/cases.ts'
-import { readingSummary, logSideNotes } from '#features/logs/derive/summary.ts'
+import { logChapters } from '#features/logs/narration/cases.ts'
+import { readingSummary, logSideNotes } from '#features/logs/narration/summary.ts'
 import type { LogAnswer, LogFileRef } from '#features/logs/model/request.ts'
 import { documentsInPost } from '#model/import/post.ts'
 import { closeDialog } from '#store/session/openPanels.ts'

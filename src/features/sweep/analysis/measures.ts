@@ -4,8 +4,8 @@
  * a trace record to show to the user.
  */
 import { memberAt } from '#base/json.ts'
-import { type Matcher, recordTypeMatcher } from '#derive/search/matchers.ts'
-import { findOffer } from '#derive/trace/offers.ts'
+import { type Matcher, recordTypeMatcher } from '#views/search/matchers.ts'
+import { findOffer } from '#facts/trace/offers.ts'
 import type { MeasureName } from '#features/sweep/model/measures.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { periodsBelowWanted, seriesOfApp } from './waits.ts'

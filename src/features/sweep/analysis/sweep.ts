@@ -4,7 +4,7 @@
  */
 import { shrinkInSteps } from '#analysis/shrink/shrink.ts'
 import { Replay } from '#analysis/why/replay.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import { positionOf } from '#model/link/moment.ts'
 import type { LinkPosition } from '#model/link/types.ts'
 import { DEFAULT_END_MS } from '#model/scenario/edit.ts'

@@ -1,6 +1,6 @@
 /** Thumbnails of the runs that a search over seeds has found (hits): the last diagram rows before the match. */
-import type { TraceMoment } from '#derive/trace/moment.ts'
-import { DEFAULT_VIEW, type ViewOptions } from '#derive/view.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
+import { DEFAULT_VIEW, type ViewOptions } from '#facts/settings/view.ts'
 import type { HitFound } from '#features/sweep/model/answers.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'

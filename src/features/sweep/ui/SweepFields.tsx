@@ -1,6 +1,6 @@
 /** The form of a search over many seeds: the condition to find, the seeds, and the scenario parameters to vary. */
 import type { Say, TextsOf } from '#content/locales/words.ts'
-import { qualifiedAppName } from '#derive/trace/appName.ts'
+import { qualifiedAppName } from '#facts/trace/appName.ts'
 import type { SyntaxIssue } from '#features/sweep/model/grammar.ts'
 import { MEASURE_SHAPES } from '#features/sweep/model/measures.ts'
 import { MAX_PARAMETERS } from '#features/sweep/model/parameters.ts'

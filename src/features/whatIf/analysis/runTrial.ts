@@ -1,9 +1,9 @@
 /** Runs a scenario with another value of one setting, and measures it. */
 import { Replay } from '#analysis/why/replay.ts'
 import { must } from '#base/assert.ts'
-import { refusalsOf } from '#derive/actionRefusal.ts'
-import { outcomeAt } from '#features/whatIf/derive/outcome.ts'
-import { wasApplied } from '#features/whatIf/derive/versions.ts'
+import { refusalsOf } from '#narration/refusals/actionRefusal.ts'
+import { outcomeAt } from '#features/whatIf/narration/outcome.ts'
+import { wasApplied } from '#features/whatIf/narration/versions.ts'
 import { MAX_TRIAL_RECORDS, type Trial, type TrialAnswer } from '#features/whatIf/model/trial.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'

@@ -1,7 +1,7 @@
 /** The picture of a size or a weight: the agents with their tasks, and what still waits. */
 import { sameJson } from '#base/json.ts'
-import { amountText } from '#derive/text/amounts.ts'
-import { ownerOf } from '#features/whatIf/derive/subjects.ts'
+import { amountText } from '#narration/text/amounts.ts'
+import { ownerOf } from '#features/whatIf/facts/subjects.ts'
 import { range, sum } from 'd3'
 import { memo, type ReactNode } from 'react'
 import type { Placement, Size, Subject } from '#features/whatIf/model/trial.ts'

@@ -1,7 +1,7 @@
 /** What if for a crash during a launch: the conclusion, beside a row for each step. */
 import { getOrAdd } from '#base/collections.ts'
-import type { StepsPlan } from '#features/whatIf/derive/faultSteps.ts'
-import { type StepOutcome, stepOutcomeOf } from '#features/whatIf/derive/stepOutcome.ts'
+import type { StepsPlan } from '#features/whatIf/views/faultSteps.ts'
+import { type StepOutcome, stepOutcomeOf } from '#features/whatIf/views/stepOutcome.ts'
 import { FAULT_STEP, type StepRow } from '#features/whatIf/model/faultSteps.ts'
 import { closeWhatIf } from '#store/session/openWhatIf.ts'
 import { actionLabel } from '#ui/acting/actionLabel.ts'

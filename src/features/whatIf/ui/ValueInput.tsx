@@ -1,5 +1,5 @@
 /** The slider, and the field for any other value. */
-import { inOrder, type Plan } from '#features/whatIf/derive/plan.ts'
+import { inOrder, type Plan } from '#features/whatIf/narration/plan.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
 import type { Setting, SettingValue } from '#model/settings/types.ts'
 import { useWords } from '#ui/widgets/context.ts'

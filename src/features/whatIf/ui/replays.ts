@@ -1,8 +1,8 @@
 /** The replays of Try next. Each is a shortcut to a row of What if, and is offered only if its trial helps. */
-import type { Experiment } from '#derive/experiments.ts'
-import type { Replay } from '#derive/replays.ts'
-import { type Plan, planAt, questionOf } from '#features/whatIf/derive/plan.ts'
-import { FULL_CAPACITY, withFullOverCapacity } from '#features/whatIf/derive/startFirst.ts'
+import type { Experiment } from '#narration/suggestions/experiments.ts'
+import type { Replay } from '#narration/suggestions/replays.ts'
+import { type Plan, planAt, questionOf } from '#features/whatIf/narration/plan.ts'
+import { FULL_CAPACITY, withFullOverCapacity } from '#features/whatIf/facts/startFirst.ts'
 import type { Outcome } from '#features/whatIf/model/trial.ts'
 import { watchRow } from '#features/whatIf/store/watch.ts'
 import type { SettingId } from '#model/settings/ids.ts'

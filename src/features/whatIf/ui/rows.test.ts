@@ -1,9 +1,9 @@
 // @module-tag long
 import { makeRng, nextInt } from '#base/rng.ts'
-import { resultAt } from '#derive/result/result.ts'
-import { notesOf } from '#features/whatIf/derive/circumstances.ts'
-import { outcomeAt } from '#features/whatIf/derive/outcome.ts'
-import { suggestedSetting } from '#features/whatIf/derive/suggestion.ts'
+import { resultAt } from '#narration/result/result.ts'
+import { notesOf } from '#features/whatIf/narration/circumstances.ts'
+import { outcomeAt } from '#features/whatIf/narration/outcome.ts'
+import { suggestedSetting } from '#features/whatIf/narration/suggestion.ts'
 import { watchRow } from '#features/whatIf/store/watch.ts'
 import { SETTING_IDS } from '#model/settings/ids.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'

@@ -1,8 +1,8 @@
 /** The texts of the rows for a crash at each step, and their conclusion. */
-import { causeOf } from '#derive/compare/incidents.ts'
-import type { StepsPlan } from '#features/whatIf/derive/faultSteps.ts'
-import { compareSteps, type StepOutcome } from '#features/whatIf/derive/stepOutcome.ts'
-import { belongsTo } from '#features/whatIf/derive/subjects.ts'
+import { causeOf } from '#views/compare/incidents.ts'
+import type { StepsPlan } from '#features/whatIf/views/faultSteps.ts'
+import { compareSteps, type StepOutcome } from '#features/whatIf/views/stepOutcome.ts'
+import { belongsTo } from '#features/whatIf/facts/subjects.ts'
 import { frameworkName } from '#ui/widgets/names.ts'
 import { greatest } from 'd3'
 import type { Cell } from './figures.ts'

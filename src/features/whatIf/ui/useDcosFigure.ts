@@ -1,7 +1,7 @@
 /** Mesos waits for 5 missed pings and DC/OS for 20, so an outage's What if link also gives the figure for DC/OS. */
-import type { Result } from '#derive/result/types.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
-import { planAt, questionOf } from '#features/whatIf/derive/plan.ts'
+import type { Result } from '#narration/result/types.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
+import { planAt, questionOf } from '#features/whatIf/narration/plan.ts'
 import { DCOS_FLAGS } from '#model/import/dcos.ts'
 import { isLargeCluster } from '#model/scenario/size.ts'
 import { useMemo } from 'react'

@@ -2,7 +2,7 @@
  * Has one worker run the trials of a plan, one after another: the chosen value, then the fixed rows. A newly chosen
  * value aborts the trial under way. In a small run the slider's other stops follow, so that a drag finds them ready.
  */
-import { MAX_WAIT_MS, type Plan, questionOf } from '#features/whatIf/derive/plan.ts'
+import { MAX_WAIT_MS, type Plan, questionOf } from '#features/whatIf/narration/plan.ts'
 import type { Outcome, TrialAnswer } from '#features/whatIf/model/trial.ts'
 import { isLargeCluster } from '#model/scenario/size.ts'
 import type { SettingValue } from '#model/settings/types.ts'

@@ -1,5 +1,5 @@
 /**
- * Writes snapshots of the DRF sorters to the trace, so that the page (`derive/drf`) can show whose turn is next. As in
+ * Writes snapshots of the DRF sorters to the trace, so that the page (`facts/drf`) can show whose turn is next. As in
  * Mesos, one sorter has the tree of roles, and each of its leaves has another sorter for the frameworks in that role.
  * A snapshot joins them into one tree, such as `eng` > `eng/web` > `marathon`. Each entry has the resources that it
  * holds, and the `count` of allocations that it has received.

@@ -4,8 +4,8 @@
  *     agent-1  [////////////////]  4 CPUs, 4 GB
  *     name     bar                 note
  */
-import type { Card, Line } from '#derive/contents/card.ts'
-import type { Owner } from '#derive/trace/owners.ts'
+import type { Card, Line } from '#views/contents/card.ts'
+import type { Owner } from '#facts/trace/owners.ts'
 import { max } from 'd3'
 import {
   type Bar,

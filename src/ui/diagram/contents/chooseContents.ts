@@ -1,10 +1,10 @@
 /** Chooses the one row of the diagram that shows its contents. */
-import { MAX_AGENTS } from '#derive/contents/card.ts'
-import { type ContentsRequest, contentsOf, openWaitAfter } from '#derive/contents/contents.ts'
-import { needsSeveralLines } from '#derive/contents/declineCard.ts'
-import type { Contents } from '#derive/contents/types.ts'
-import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
-import type { Cursor } from '#derive/view.ts'
+import { MAX_AGENTS } from '#views/contents/card.ts'
+import { type ContentsRequest, contentsOf, openWaitAfter } from '#views/contents/contents.ts'
+import { needsSeveralLines } from '#views/contents/declineCard.ts'
+import type { Contents } from '#views/contents/types.ts'
+import type { DiagramBody, DiagramRow } from '#views/diagram/types.ts'
+import type { Cursor } from '#facts/settings/view.ts'
 import type { Flight } from '#store/playback/status.ts'
 
 /** In a shorter flight nobody could follow the contents, so they stand still. */

@@ -1,6 +1,6 @@
 /** Draws a card at any point of its row's flight. */
-import { cardOf } from '#derive/contents/cardOf.ts'
-import type { Contents } from '#derive/contents/types.ts'
+import { cardOf } from '#views/contents/cardOf.ts'
+import type { Contents } from '#views/contents/types.ts'
 import type { Words } from '#content/locales/words.ts'
 import { easeSinInOut } from 'd3'
 import { drawScene } from '../../panels/inspect/cluster/drawScene.ts'

@@ -1,7 +1,7 @@
 /** Runs at build time: the opening page's row of the course, as a new learner sees it. `course.ts` adds the progress. */
 import { documentText } from '#content/locales/documentText.ts'
 import type { Words } from '#content/locales/words.ts'
-import { courseMinutes } from '#features/lessons/derive/lessonMinutes.ts'
+import { courseMinutes } from '#features/lessons/facts/lessonMinutes.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { escaped } from '../../examples/cardsHtml.ts'
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { runOf } from '#content/scenarios/golden.fixture.ts'
 import { OPENING_DECIDED_MS, openingScenario } from '#content/scenarios/opening.ts'
-import { scenarioOf } from '#derive/overview/overview.fixture.ts'
-import { placementOf } from '#derive/story/placement.ts'
+import { scenarioOf } from '#narration/chapters/overview.fixture.ts'
+import { placementOf } from '#narration/launchSteps/placement.ts'
 import { storyWords } from '../storyWords.ts'
 import { captionOf, DECIDING_FRAME, framesOf } from './frames.ts'
 

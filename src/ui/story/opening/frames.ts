@@ -3,7 +3,7 @@
  * which gives every block a position in `scene.css`. CSS transitions move the blocks from wherever they are, so any
  * frame can follow any other without a jump.
  */
-import type { Placement } from '#derive/story/placement.ts'
+import type { Placement } from '#narration/launchSteps/placement.ts'
 import type { StoryWords } from '../storyWords.ts'
 
 export type Beat = 'request' | 'offers' | 'choice' | 'launch' | 'running' | 'waiting'

@@ -1,6 +1,6 @@
 /** Plays the opening scene for the size that the visitor has chosen. */
 import { OPENING_DECIDED_MS, openingScenario } from '#content/scenarios/opening.ts'
-import { type Placement, placementOf } from '#derive/story/placement.ts'
+import { type Placement, placementOf } from '#narration/launchSteps/placement.ts'
 import { setVisibleTimeout } from '#store/playback/visibleTimeout.ts'
 import { find } from '../controls.ts'
 import type { StoryRun } from '../engine.ts'

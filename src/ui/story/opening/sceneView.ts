@@ -1,5 +1,5 @@
 /** Writes a frame of the opening scene into its markup, as attributes and numbers from which `scene.css` draws it. */
-import type { Placement } from '#derive/story/placement.ts'
+import type { Placement } from '#narration/launchSteps/placement.ts'
 import { element, find, setDots, setPlayButton } from '../controls.ts'
 import type { StoryWords } from '../storyWords.ts'
 import { type Beat, captionOf, type Frame } from './frames.ts'

@@ -1,5 +1,5 @@
 /** Checks that messages arrive after they were sent, and in the order of sending between two components. */
-import { targetOf } from '#derive/records/messageTarget.ts'
+import { targetOf } from '#facts/records/messageTarget.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 

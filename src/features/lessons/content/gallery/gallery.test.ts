@@ -1,8 +1,8 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest'
 import { sameJson } from '#base/json.ts'
-import { findRecord } from '#derive/search/findRecord.fixture.ts'
-import { explain } from '#derive/why/explain.ts'
+import { findRecord } from '#views/search/findRecord.fixture.ts'
+import { explain } from '#facts/why/explain.ts'
 import { decodeLink } from '#model/link/decode.ts'
 import { locatePosition, recordName } from '#model/link/moment.ts'
 import { inflate } from '#model/link/platform.fixture.ts'

@@ -1,5 +1,5 @@
 /** By incident: a record that shows the problem in its run, and one that shows the cure in the cured run. */
-import type { RecordQuery } from '#derive/search/findRecord.fixture.ts'
+import type { RecordQuery } from '#views/search/findRecord.fixture.ts'
 
 export const MOMENTS: Readonly<Record<string, { readonly problem: RecordQuery; readonly cure: RecordQuery }>> = {
   'hoarded-offers': {

@@ -1,6 +1,6 @@
 /** Simulates the built-in lessons for their tests. */
 import { getOrAdd } from '#base/collections.ts'
-import { searchMoment } from '#derive/subjects/momentSearch.ts'
+import { searchMoment } from '#views/subjects/momentSearch.ts'
 import { type LessonRun, simulateLesson } from '#features/lessons/store/learning/lessonRun.ts'
 import type { Answer, Lesson } from '#model/lesson/document.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'

@@ -1,5 +1,5 @@
 /** Plays a draft off screen with its recorded solutions, to find out whether a learner can finish it. */
-import { findPartPositions } from '#features/lessons/derive/lessonProgress.ts'
+import { findPartPositions } from '#features/lessons/views/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { App } from '#store/app.ts'

@@ -1,4 +1,4 @@
-import { marathonRun } from '#derive/compare/compare.fixture.ts'
+import { marathonRun } from '#views/compare/compare.fixture.ts'
 import { withDcosTimeouts } from '#model/settings/dcosTimeouts.ts'
 import { expect, it } from 'vitest'
 import { withScenario } from './withScenario.ts'

@@ -6,8 +6,8 @@
  * scenario. The cursor is the playback position: the index of a trace record (`ordinal`) and a time in ms (`at`).
  */
 import { sameJson } from '#base/json.ts'
-import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
-import { attemptOutcomeMs } from '#features/lessons/derive/attempt.ts'
+import { pageOverviewOf } from '#narration/contest/pageOverview.ts'
+import { attemptOutcomeMs } from '#features/lessons/views/attempt.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'

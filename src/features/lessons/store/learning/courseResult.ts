@@ -2,8 +2,8 @@
 import { documentText } from '#content/locales/documentText.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { BuiltInLesson } from '#features/lessons/content/lessons/index.ts'
-import { scoreOf } from '#features/lessons/derive/questions.ts'
-import { resultText } from '#features/lessons/derive/results.ts'
+import { scoreOf } from '#features/lessons/facts/questions.ts'
+import { resultText } from '#features/lessons/views/results.ts'
 import type { LessonText } from '#model/lesson/text.ts'
 import type { Learning, LessonRecord } from './learning.ts'
 

@@ -1,8 +1,8 @@
 // @module-tag long
 import { getOrAdd } from '#base/collections.ts'
 import { makeRng, nextInt, type RngState } from '#base/rng.ts'
-import { diagramSubjects, machineOfSubject, timelineTargets } from '#derive/subjects/lessonSubject.ts'
-import type { Cursor } from '#derive/view.ts'
+import { diagramSubjects, machineOfSubject, timelineTargets } from '#views/subjects/lessonSubject.ts'
+import type { Cursor } from '#facts/settings/view.ts'
 import { loadLessons } from '#features/lessons/content/lessons/index.ts'
 import { LOST_REPORT } from '#features/lessons/content/lessons/lost-report.ts'
 import { displayedRun } from '#features/lessons/ui/lessons/markSubject.ts'

@@ -1,6 +1,6 @@
 import { DRAINING } from '#features/lessons/content/lessons/draining.ts'
 import { TWO_ACKNOWLEDGEMENTS } from '#features/lessons/content/lessons/two-acknowledgements.ts'
-import { scoreOf } from '#features/lessons/derive/questions.ts'
+import { scoreOf } from '#features/lessons/facts/questions.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { expect, it } from 'vitest'
 import { courseResultText } from './courseResult.ts'

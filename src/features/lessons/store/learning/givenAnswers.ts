@@ -1,5 +1,5 @@
 /** Keeps the answers that count for the open lesson's score. Parts are given by their index. */
-import { judgingPart } from '#features/lessons/derive/questions.ts'
+import { judgingPart } from '#features/lessons/facts/questions.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { GivenAnswer } from '#model/lesson/givenAnswers.ts'
 import type { App } from '#store/app.ts'

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { DEMO } from '#features/lessons/content/lessons/demo.ts'
-import { readingMs } from '#features/lessons/derive/lessonMinutes.ts'
+import { readingMs } from '#features/lessons/facts/lessonMinutes.ts'
 import { runCommand } from '#store/commands/commands.ts'
 import { ImpatientUser } from './impatience.fixture.ts'
 import { autoplayLesson } from './lessonAutoplay.ts'

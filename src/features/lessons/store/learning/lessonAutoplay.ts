@@ -1,6 +1,6 @@
 /** Runs through a lesson for an unattended screen: presses Next after the time to read, and starts again at the end. */
 import { combineCallbacks } from '#base/collections.ts'
-import { readingMs } from '#features/lessons/derive/lessonMinutes.ts'
+import { readingMs } from '#features/lessons/facts/lessonMinutes.ts'
 import { hasEnding, type Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
 import { canAutoplay } from '#store/playback/autoplay.ts'

@@ -12,8 +12,8 @@
  * (`cursor`), whose `ordinal` is the index of a trace record. A worker simulates the run on demand, so the user can
  * press Next again or go elsewhere during any `await` below.
  */
-import { lessonProgress, TASK_EFFECT_MS } from '#features/lessons/derive/lessonProgress.ts'
-import { judgingPart } from '#features/lessons/derive/questions.ts'
+import { lessonProgress, TASK_EFFECT_MS } from '#features/lessons/views/lessonProgress.ts'
+import { judgingPart } from '#features/lessons/facts/questions.ts'
 import { hasEnding, type Lesson } from '#model/lesson/document.ts'
 import { viewOfPart } from '#model/lesson/lessonView.ts'
 import type { App } from '#store/app.ts'

@@ -6,7 +6,7 @@
  * - A part may set an exercise (`task`). Play is blocked while that is unsolved (`open`), and resumes once solved.
  */
 import { combineCallbacks } from '#base/collections.ts'
-import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
+import type { LessonProgress } from '#features/lessons/views/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
 import { isSimulatedPastCursor, playToNextPart } from './lessonNext.ts'

@@ -1,5 +1,5 @@
 /** Simulates a lesson off screen. Each part (page) pauses the run at its `stop`, and may set an exercise (`task`). */
-import { findPartPositions, type PartPosition } from '#features/lessons/derive/lessonProgress.ts'
+import { findPartPositions, type PartPosition } from '#features/lessons/views/lessonProgress.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { withAction } from '#model/scenario/edit.ts'

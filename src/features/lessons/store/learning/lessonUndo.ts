@@ -6,8 +6,8 @@
  * a trace record. A branch is a variant of the scenario, with its own run.
  */
 import { sameJson } from '#base/json.ts'
-import { RUN_START } from '#derive/subjects/momentSearch.ts'
-import { isScripted } from '#features/lessons/derive/lessonProgress.ts'
+import { RUN_START } from '#views/subjects/momentSearch.ts'
+import { isScripted } from '#features/lessons/views/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { minimalDocument } from '#model/scenario/print.ts'

@@ -1,6 +1,6 @@
 // @module-tag long
 import { explainWithFixes } from '#analysis/why/explainWithFixes.ts'
-import { appsAt } from '#derive/trace/seriesIndex.ts'
+import { appsAt } from '#facts/trace/seriesIndex.ts'
 import { applyPatch } from '#model/patch.ts'
 import { openBranch } from '#store/session/openBranch.ts'
 import { currentBranch } from '#store/session/session.ts'

@@ -10,7 +10,7 @@ import {
   isScripted,
   TASK_EFFECT_MS,
   withoutUserActionsAfter,
-} from '#features/lessons/derive/lessonProgress.ts'
+} from '#features/lessons/views/lessonProgress.ts'
 import type { Lesson, LessonAction, Task } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'

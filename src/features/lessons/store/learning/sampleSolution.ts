@@ -3,7 +3,7 @@
  * Undo, links and files, and goes when the learner starts again. A learner can remove it: it is no protection.
  */
 import { sameJson } from '#base/json.ts'
-import { findPartPositions, type PartPosition } from '#features/lessons/derive/lessonProgress.ts'
+import { findPartPositions, type PartPosition } from '#features/lessons/views/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { type Bilingual, lessonText } from '#model/lesson/text.ts'
 import { documentLang } from '#content/locales/languages.ts'

@@ -1,6 +1,6 @@
 /** Records a learner's progress through the parts of each lesson. Loaded on demand with the lessons. */
 import { sameJson } from '#base/json.ts'
-import { scoredParts } from '#features/lessons/derive/questions.ts'
+import { scoredParts } from '#features/lessons/facts/questions.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { GivenAnswers } from '#model/lesson/givenAnswers.ts'
 import { STORES_WORK } from '#store/standalone.ts'

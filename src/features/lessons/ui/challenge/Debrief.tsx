@@ -1,6 +1,6 @@
 /** What a solved challenge teaches: the learner's change, the sample solution with its trade-off, and the root cause. */
 import { documentText } from '#content/locales/documentText.ts'
-import { editsBetween } from '#derive/compare/edits.ts'
+import { editsBetween } from '#views/compare/edits.ts'
 import { OTHER_SOLUTIONS, type OtherSolution } from '#features/lessons/content/gallery/challenges/otherSolutions.ts'
 import { type ReactNode, useMemo } from 'react'
 import { useBranch, useWords } from '#ui/widgets/context.ts'

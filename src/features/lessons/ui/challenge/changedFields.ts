@@ -1,6 +1,6 @@
 /** Describes changed values of an app or a scenario by the labels of their form fields, or else by their JSON keys. */
 import type { Words } from '#content/locales/words.ts'
-import { type ChangedValue, changedValues } from '#derive/compare/edits.ts'
+import { type ChangedValue, changedValues } from '#views/compare/edits.ts'
 import { type AppFormField, type AppJson, SECTIONS } from '#ui/panels/act/submit/appForm.ts'
 
 const MAX_VALUE_LENGTH = 40

@@ -1,6 +1,6 @@
 /** Texts of a challenge's checklist. An item is a condition or rule; a finding tells when or why it was (not) met. */
 import type { Words } from '#content/locales/words.ts'
-import { frameworkName } from '#derive/text/names.ts'
+import { frameworkName } from '#narration/text/names.ts'
 import {
   type Finding,
   type GoalItem,

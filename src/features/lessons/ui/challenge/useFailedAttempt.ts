@@ -1,5 +1,5 @@
 /** Names an attempt that follows a challenge's rules but does not solve it. */
-import { isSameOutcome, lastAttempt } from '#features/lessons/derive/attempt.ts'
+import { isSameOutcome, lastAttempt } from '#features/lessons/views/attempt.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { actionLabel } from '#ui/acting/actionLabel.ts'
 import { useBranch, useWords } from '#ui/widgets/context.ts'

@@ -1,4 +1,4 @@
-import { firstDeclineMs } from '#features/lessons/derive/attempt.ts'
+import { firstDeclineMs } from '#features/lessons/views/attempt.ts'
 import type { Subject } from '#model/lesson/document.ts'
 import { playbackMoment } from '#store/session/session.ts'
 import { useApp, useSession, useWords } from '#ui/widgets/context.ts'

@@ -1,5 +1,5 @@
 /** Plays an attempt at a challenge up to the moment at which its goal holds, or at which it has failed. */
-import { firstMissMs, type LastAttempt } from '#features/lessons/derive/attempt.ts'
+import { firstMissMs, type LastAttempt } from '#features/lessons/views/attempt.ts'
 import { REPORT_MS, resultTimeMs } from '#features/lessons/store/learning/goalResult.ts'
 import { playToOutcomeOfAttempt, playToTime } from '#features/lessons/store/learning/challenge.ts'
 import type { Goal, Verdict } from '#model/lesson/goal.ts'

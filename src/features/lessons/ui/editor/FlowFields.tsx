@@ -1,5 +1,5 @@
 /** Editor form for the texts that a part has only in Flow: its headline during playback, and labels on the boxes. */
-import { componentsOf } from '#derive/trace/components.ts'
+import { componentsOf } from '#facts/trace/components.ts'
 import type { Callout, Part } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import type { ReactNode } from 'react'

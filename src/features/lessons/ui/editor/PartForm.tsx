@@ -1,6 +1,6 @@
 /** Form for one part of a lesson: its texts, where the run stops, what is highlighted (subjects), and its exercises. */
-import { resultAt } from '#derive/result/result.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import { resultAt } from '#narration/result/result.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import { openPart } from '#features/lessons/store/authoring/editorRun.ts'
 import { type Lesson, type Part, subjectsOf, type Task } from '#model/lesson/document.ts'
 import { viewOfPart } from '#model/lesson/lessonView.ts'

@@ -1,5 +1,5 @@
 /** Dialog for sharing the lesson being edited: as a link, an embed, a file, a presentation, a handout or a picture. */
-import { partTextFormatter } from '#features/lessons/derive/placeholders.ts'
+import { partTextFormatter } from '#features/lessons/views/placeholders.ts'
 import { openPart } from '#features/lessons/store/authoring/editorRun.ts'
 import { lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
 import { playableLesson } from '#features/lessons/store/authoring/lessonEdits.ts'

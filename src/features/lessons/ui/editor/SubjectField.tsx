@@ -1,5 +1,5 @@
 /** What a lesson's part highlights (its subjects). Each is chosen from a drop-down, or picked on the page. */
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import { isAtPart, openPart } from '#features/lessons/store/authoring/editorRun.ts'
 import { lessonEditorStore, stopPicking } from '#features/lessons/store/authoring/editorState.ts'
 import { partFieldsFor } from '#features/lessons/store/authoring/lessonEdits.ts'

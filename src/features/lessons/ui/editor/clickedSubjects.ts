@@ -1,9 +1,9 @@
 /** Translates what a lesson's author has clicked or selected into a subject: the thing that the lesson highlights. */
 import type { Words } from '#content/locales/words.ts'
-import type { DiagramBody } from '#derive/diagram/types.ts'
-import { diagramModelOf } from '#derive/diagram/diagram.ts'
-import { flowSheetOf } from '#derive/flow/sheet.ts'
-import { rowAt } from '#derive/subjects/lessonSubject.ts'
+import type { DiagramBody } from '#views/diagram/types.ts'
+import { diagramModelOf } from '#views/diagram/diagram.ts'
+import { flowSheetOf } from '#views/flow/sheet.ts'
+import { rowAt } from '#views/subjects/lessonSubject.ts'
 import type { Subject } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
 import { selectedRowIndex } from '#store/playback/flowMoves.ts'

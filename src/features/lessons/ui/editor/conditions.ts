@@ -1,5 +1,5 @@
 /** The form fields of each kind of condition in a challenge's goal, and the defaults of a new goal. */
-import { appsAt } from '#derive/trace/seriesIndex.ts'
+import { appsAt } from '#facts/trace/seriesIndex.ts'
 import type { Subject } from '#model/lesson/document.ts'
 import type { Goal, GoalCondition } from '#model/lesson/goal.ts'
 import type { Branch } from '#store/session/session.ts'

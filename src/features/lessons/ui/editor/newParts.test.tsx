@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
-import { WORDS } from '#derive/diagram/diagram.fixture.ts'
+import { WORDS } from '#views/diagram/diagram.fixture.ts'
 import { editLesson } from '#features/lessons/store/authoring/editorOpening.ts'
 import { lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
 import { subjectsOf } from '#model/lesson/document.ts'

@@ -1,7 +1,7 @@
 /** Validates a draft lesson before it is previewed or shared. */
 import { translatedError } from '#content/locales/errorText.ts'
-import { findMistypedPlaceholder } from '#features/lessons/derive/placeholders.ts'
-import { hasRightAnswer } from '#features/lessons/derive/questions.ts'
+import { findMistypedPlaceholder } from '#features/lessons/views/placeholders.ts'
+import { hasRightAnswer } from '#features/lessons/facts/questions.ts'
 import { nonBlankText, playableLesson } from '#features/lessons/store/authoring/lessonEdits.ts'
 import { solvedScenario } from '#features/lessons/store/learning/sampleSolution.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'

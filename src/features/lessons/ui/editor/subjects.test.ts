@@ -1,6 +1,6 @@
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
-import { machineOfSubject, timelineTargets } from '#derive/subjects/lessonSubject.ts'
+import { machineOfSubject, timelineTargets } from '#views/subjects/lessonSubject.ts'
 import { STATE_MACHINES } from '#features/lessons/content/lessons/state-machines.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
 import { parseScenario } from '#model/scenario/parse.ts'

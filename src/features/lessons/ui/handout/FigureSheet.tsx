@@ -1,5 +1,5 @@
 /** A figure on paper, with the captions of its steps and notes on its faults. */
-import type { ListedStep } from '#derive/figure/runFigures.ts'
+import type { ListedStep } from '#views/figure/runFigures.ts'
 import type { CSSProperties, ReactNode } from 'react'
 import { imageUrl, type Picture } from '#ui/pictures/picture.ts'
 import { useWords } from '#ui/widgets/context.ts'

@@ -1,5 +1,5 @@
 /** Prints a lesson's questions on its handout, and the sheet of answers. */
-import type { LessonTextFormatter } from '#features/lessons/derive/placeholders.ts'
+import type { LessonTextFormatter } from '#features/lessons/views/placeholders.ts'
 import { solvedScenario } from '#features/lessons/store/learning/sampleSolution.ts'
 import type { Lesson, Question } from '#model/lesson/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'

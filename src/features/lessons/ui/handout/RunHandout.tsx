@@ -1,6 +1,6 @@
 /** The handout of the user's own run: a figure for each incident, or a comparison with both its runs. */
-import type { Annotations } from '#derive/figure/figureText.ts'
-import { type HandoutFigure, handoutFigures, withNotes } from '#derive/figure/runFigures.ts'
+import type { Annotations } from '#views/figure/figureText.ts'
+import { type HandoutFigure, handoutFigures, withNotes } from '#views/figure/runFigures.ts'
 import { PLAYGROUND, titleOf } from '#store/links/builtIn.ts'
 import { isPrivate } from '#store/links/privacy.ts'
 import { isLocalAddress } from '#store/links/publicAddress.ts'

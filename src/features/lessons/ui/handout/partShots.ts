@@ -5,10 +5,10 @@
  * `subjects`. The picture shows the sequence diagram up to that event, and the views in which the subjects appear.
  */
 import type { Words } from '#content/locales/words.ts'
-import { linesOfSubjects, machineOfSubject, timelineTargets } from '#derive/subjects/lessonSubject.ts'
-import type { Figure } from '#derive/view.ts'
-import { earlierStopOrdinal, findPartPositions } from '#features/lessons/derive/lessonProgress.ts'
-import { partTextFormatter } from '#features/lessons/derive/placeholders.ts'
+import { linesOfSubjects, machineOfSubject, timelineTargets } from '#views/subjects/lessonSubject.ts'
+import type { Figure } from '#facts/settings/view.ts'
+import { earlierStopOrdinal, findPartPositions } from '#features/lessons/views/lessonProgress.ts'
+import { partTextFormatter } from '#features/lessons/views/placeholders.ts'
 import { stopOfPart } from '#features/lessons/store/authoring/editorRun.ts'
 import { onSolvedRun } from '#features/lessons/store/learning/goalResult.ts'
 import { simulateLesson, type RunScenario } from '#features/lessons/store/learning/lessonRun.ts'

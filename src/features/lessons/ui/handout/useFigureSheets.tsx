@@ -1,5 +1,5 @@
 /** Draws the figures of a handout off the screen, one by one. */
-import type { HandoutFigure } from '#derive/figure/runFigures.ts'
+import type { HandoutFigure } from '#views/figure/runFigures.ts'
 import type { ReactNode } from 'react'
 import { FigureLayout } from '#ui/pictures/FigureLayout.tsx'
 import { OffscreenRenderer } from '#ui/pictures/OffscreenRenderer.tsx'

@@ -1,8 +1,8 @@
 /** An ending's list of questions, each with the learner's first answer, and a button that copies it. */
 import { COURSE } from '#features/lessons/content/lessons/index.ts'
-import { partTextFormatter } from '#features/lessons/derive/placeholders.ts'
-import { scoreOf } from '#features/lessons/derive/questions.ts'
-import { questionResults, resultText, scoreText } from '#features/lessons/derive/results.ts'
+import { partTextFormatter } from '#features/lessons/views/placeholders.ts'
+import { scoreOf } from '#features/lessons/facts/questions.ts'
+import { questionResults, resultText, scoreText } from '#features/lessons/views/results.ts'
 import { goToPart } from '#features/lessons/store/learning/lessonPlay.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { ReactNode } from 'react'

@@ -1,5 +1,5 @@
 /** The titles of a lesson's earlier parts, faded like their rows in Flow beside them. */
-import { partTextFormatter } from '#features/lessons/derive/placeholders.ts'
+import { partTextFormatter } from '#features/lessons/views/placeholders.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { memo, type ReactNode } from 'react'
 import { useBranch, useWords } from '#ui/widgets/context.ts'

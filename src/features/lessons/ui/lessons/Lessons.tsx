@@ -2,8 +2,8 @@
 import { type BuiltInLesson, DEMO_ID, loadCourse, loadLessons } from '#features/lessons/content/lessons/index.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { TOPICS } from '#features/lessons/content/lessons/topics.ts'
-import { courseMinutes, lessonMinutes } from '#features/lessons/derive/lessonMinutes.ts'
-import { scoredParts } from '#features/lessons/derive/questions.ts'
+import { courseMinutes, lessonMinutes } from '#features/lessons/facts/lessonMinutes.ts'
+import { scoredParts } from '#features/lessons/facts/questions.ts'
 import {
   learnerProgressStore,
   type LessonRecord,

@@ -1,6 +1,6 @@
 /** Shown when the user's own actions have changed the lesson's run: lists them and offers the way back. */
-import { isFreePlay, type LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
-import { findDifference } from '#features/lessons/derive/unaskedChanges.ts'
+import { isFreePlay, type LessonProgress } from '#features/lessons/views/lessonProgress.ts'
+import { findDifference } from '#features/lessons/narration/unaskedChanges.ts'
 import { usesLessonScenario, returnToLesson } from '#features/lessons/store/learning/lessonUndo.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { recordAt } from '#model/trace/decode.ts'

@@ -1,6 +1,6 @@
 /** A lesson's question. An answer is judged once the run has shown its outcome, or at once if it has none to show. */
-import type { LessonTextFormatter } from '#features/lessons/derive/placeholders.ts'
-import { type displayedAnswers, hasRightAnswer } from '#features/lessons/derive/questions.ts'
+import type { LessonTextFormatter } from '#features/lessons/views/placeholders.ts'
+import { type displayedAnswers, hasRightAnswer } from '#features/lessons/facts/questions.ts'
 import { chooseAnswer, revealAnswer, undoAnswer } from '#features/lessons/store/learning/lessonAnswer.ts'
 import { isGuessPlayedAtOnce, playToNextPart } from '#features/lessons/store/learning/lessonNext.ts'
 import type { Question } from '#model/lesson/document.ts'

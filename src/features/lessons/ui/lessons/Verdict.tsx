@@ -1,6 +1,6 @@
 /** Says whether an answer was right. After a wrong or skipped one it gives the right answer. */
 import { sameJson } from '#base/json.ts'
-import type { LessonTextFormatter } from '#features/lessons/derive/placeholders.ts'
+import type { LessonTextFormatter } from '#features/lessons/views/placeholders.ts'
 import type { Answer, Lesson, Question } from '#model/lesson/document.ts'
 import { useOpenPanels, useWords } from '#ui/widgets/context.ts'
 import type { ReactNode } from 'react'

@@ -1,14 +1,14 @@
 /** Reveals and highlights what a lesson points at (its subjects) in the diagram, timeline, state chart and panels. */
 import type { Words } from '#content/locales/words.ts'
-import { diagramModelOf } from '#derive/diagram/diagram.ts'
+import { diagramModelOf } from '#views/diagram/diagram.ts'
 import {
   diagramSubjects,
   linesOfSubjects,
   machineOfSubject,
   type DisplayedRun,
   timelineTargets,
-} from '#derive/subjects/lessonSubject.ts'
-import { taskOfSubjects } from '#features/lessons/derive/subjectTask.ts'
+} from '#views/subjects/lessonSubject.ts'
+import { taskOfSubjects } from '#features/lessons/views/subjectTask.ts'
 import type { Subject } from '#model/lesson/document.ts'
 import { dockStore } from '#store/session/dock.ts'
 import { showsFlow } from '#store/session/flow.ts'

@@ -6,7 +6,7 @@
  * A control is found by its label, from the same dictionary entry that the control itself uses.
  */
 import type { Words } from '#content/locales/words.ts'
-import type { Workload } from '#derive/history/types.ts'
+import type { Workload } from '#facts/history/types.ts'
 import type { LessonAction } from '#model/lesson/document.ts'
 import { formatResources } from '#model/resources.ts'
 import type { Scenario } from '#model/scenario/types.ts'

@@ -1,6 +1,6 @@
 /** Connects a lesson's card with Flow: whether the part's text describes the picture, and what the sheet shows of it. */
 import { sameJson } from '#base/json.ts'
-import { earlierStopOrdinal, type LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
+import { earlierStopOrdinal, type LessonProgress } from '#features/lessons/views/lessonProgress.ts'
 import { advanceLesson } from '#features/lessons/store/learning/lessonNext.ts'
 import { dueMsOf } from '#features/lessons/store/learning/lessonRun.ts'
 import { usesLessonScenario } from '#features/lessons/store/learning/lessonUndo.ts'

@@ -1,6 +1,6 @@
 /** Hooks for a lesson: its progress and its texts. */
-import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
-import { partTextFormatter, type LessonTextFormatter } from '#features/lessons/derive/placeholders.ts'
+import type { LessonProgress } from '#features/lessons/views/lessonProgress.ts'
+import { partTextFormatter, type LessonTextFormatter } from '#features/lessons/views/placeholders.ts'
 import { currentLessonProgress } from '#features/lessons/store/learning/lessonPlay.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { useApp, useGrowingBranch, useOpenPanels, useWords } from '#ui/widgets/context.ts'

@@ -1,5 +1,5 @@
 /** Brings what a lesson's part points at (its subjects) into view: opens their panels, and highlights them. */
-import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
+import type { LessonProgress } from '#features/lessons/views/lessonProgress.ts'
 import { type Lesson, type Part, hasSubjectKind, highlightedSubjectsOf, type Subject } from '#model/lesson/document.ts'
 import { showsFlow } from '#store/session/flow.ts'
 import { useApp, useOpenPanels, useSession, useWords } from '#ui/widgets/context.ts'

@@ -1,5 +1,5 @@
 import { wordsFor } from '#content/locales/allLanguages.ts'
-import { buildLogCaption, logChapters } from '#features/logs/derive/cases.ts'
+import { buildLogCaption, logChapters } from '#features/logs/narration/cases.ts'
 import { expect, it } from 'vitest'
 import { glog, report } from '../logs.fixture.ts'
 import { looksLikeLog } from '../looksLikeLog.ts'

@@ -1,6 +1,6 @@
 /** Dialog in which the user changes when a message arrives, as a time or as a delay. Both fields stay in sync. */
 import type { Words } from '#content/locales/words.ts'
-import { runIndex } from '#derive/records/runIndex.ts'
+import { runIndex } from '#facts/records/runIndex.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { deliveryOf, type Delivery, withDelivery } from '#store/session/delivery.ts'
 import { currentBranch } from '#store/session/session.ts'

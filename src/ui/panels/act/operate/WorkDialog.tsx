@@ -1,6 +1,6 @@
 /** The short form that submits a job to a batch framework, or a process to BCS. */
 import type { Words } from '#content/locales/words.ts'
-import { withLateFramework } from '#derive/additions.ts'
+import { withLateFramework } from '#facts/additions/additions.ts'
 import type { App } from '#store/app.ts'
 import { actionMoment } from '#store/playback/selectedRow.ts'
 import { afterSettling } from '#store/playback/settling.ts'

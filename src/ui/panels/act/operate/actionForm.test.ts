@@ -1,7 +1,7 @@
 // @module-tag long
 import { TRAITS } from '#model/actions/traits.ts'
 import { describe, expect, it } from 'vitest'
-import { refusalsOf } from '#derive/actionRefusal.ts'
+import { refusalsOf } from '#narration/refusals/actionRefusal.ts'
 import { ACTION_NAMES, type ActionName } from '#model/actions/actions.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { withAction } from '#model/scenario/edit.ts'

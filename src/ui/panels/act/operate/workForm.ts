@@ -1,8 +1,8 @@
 /** The short form for a batch job or a process of the BCS scheduler: its fields, checks and resulting action. */
 import { memberAt, sameJson } from '#base/json.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { stepAt, stepsUntil } from '#derive/history/steps.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { stepAt, stepsUntil } from '#facts/history/steps.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import { sampleProcess } from '#model/actions/samples.ts'
 import { processNameOf } from '#model/bcs/keyCase.ts'
 import { submitsAndStops } from '#model/bcs/processIds.ts'

@@ -1,7 +1,7 @@
 /** Dialog that scales a Marathon app. An app's `point` is its recorded state at the simulated time that is shown. */
-import { existingApps } from '#derive/cluster/apps.ts'
-import { decideForceAlone } from '#derive/cluster/force.ts'
-import { appName } from '#derive/trace/appName.ts'
+import { existingApps } from '#narration/cluster/apps.ts'
+import { decideForceAlone } from '#narration/cluster/force.ts'
+import { appName } from '#facts/trace/appName.ts'
 import type { ActionKeys } from '#model/actions/actions.ts'
 import { isForced, withForce } from '#model/marathon/appRequest.ts'
 import type { AppPoint } from '#model/trace/series.ts'

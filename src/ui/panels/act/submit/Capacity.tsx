@@ -1,6 +1,6 @@
 /** Forecasts how many instances of an unsubmitted app would fit. If not all, says why and offers to add an agent. */
-import { type AgentSnapshot, agentsStartedBy, siteOf } from '#derive/why/agentSnapshots.ts'
-import { type Forecast, forecast, forecastCandidates } from '#derive/why/forecast.ts'
+import { type AgentSnapshot, agentsStartedBy, siteOf } from '#facts/why/agentSnapshots.ts'
+import { type Forecast, forecast, forecastCandidates } from '#facts/why/forecast.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { appJson } from '#model/marathon/write.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'

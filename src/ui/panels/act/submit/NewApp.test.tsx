@@ -2,7 +2,7 @@
 // @module-tag long
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import { PLAYGROUND } from '#content/scenarios/playground.ts'
-import { appsAt } from '#derive/trace/seriesIndex.ts'
+import { appsAt } from '#facts/trace/seriesIndex.ts'
 import { act, fireEvent, screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { fill, renderInApp } from '../../../render.fixture.tsx'

@@ -1,6 +1,6 @@
 /** The problems of an app document in the submit dialog: errors by line with their corrections, and warnings. */
 import { warningText } from '#content/locales/warningText.ts'
-import type { Forecast } from '#derive/why/forecast.ts'
+import type { Forecast } from '#facts/why/forecast.ts'
 import { settingsToAccept } from '#model/import/neededSettings.ts'
 import { isRepairable, validateAppsText, withoutWrongQuotes, type AppError } from '#model/import/validateApps.ts'
 import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } from '#model/import/jsonDeviations.ts'

@@ -3,7 +3,7 @@ import { asList } from '#base/json.ts'
 import { RACK } from '#model/scenario/racks.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
 import { isLive } from '#store/live/live.ts'
-import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
+import { agentsStartedBy } from '#facts/why/agentSnapshots.ts'
 import { playbackMoment, type Session } from '#store/session/session.ts'
 import type { AppJson } from './appForm.ts'
 

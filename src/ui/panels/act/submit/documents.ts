@@ -1,8 +1,8 @@
 /** The JSON with which the dialog for submitting or updating a Marathon app starts. */
 import { sameJson } from '#base/json.ts'
-import { existingApps } from '#derive/cluster/apps.ts'
-import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
-import { editableDefinition } from '#derive/repairs.ts'
+import { existingApps } from '#narration/cluster/apps.ts'
+import type { AppSnapshot } from '#facts/trace/seriesIndex.ts'
+import { editableDefinition } from '#narration/repairs/repairs.ts'
 import { type ClusterView, parseApp } from '#model/marathon/answer.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'

@@ -1,6 +1,6 @@
 /** A user who edits apps through their menus and dialogs, in a cluster with two Marathons. */
-import { existingApps } from '#derive/cluster/apps.ts'
-import { editableDefinition } from '#derive/repairs.ts'
+import { existingApps } from '#narration/cluster/apps.ts'
+import { editableDefinition } from '#narration/repairs/repairs.ts'
 import { isPodDocument, podRequest } from '#model/marathon/podDocument.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { act } from '@testing-library/react'

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { editableDefinition } from '#derive/repairs.ts'
+import { editableDefinition } from '#narration/repairs/repairs.ts'
 import { withMemberAt } from '#base/json.ts'
 import { EMPTY_CLUSTER } from '#model/marathon/answer.ts'
 import { parseRunSpec } from '#model/marathon/pod.ts'

@@ -2,7 +2,7 @@
 import { err, type Result } from '#base/result.ts'
 import { pushTo } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
-import { existingApps } from '#derive/cluster/apps.ts'
+import { existingApps } from '#narration/cluster/apps.ts'
 import { EMPTY_CLUSTER, mergeAppUpdate, parseApp, replaceApp, type ClusterView } from '#model/marathon/answer.ts'
 import { type MarathonError, refusal } from '#model/marathon/errors.ts'
 import { withinInstanceLimits } from '#model/marathon/instanceLimits.ts'

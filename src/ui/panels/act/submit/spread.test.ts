@@ -1,5 +1,5 @@
-import { agentViews } from '#derive/cluster/agents.ts'
-import { agentsByPlace } from '#derive/cluster/places.ts'
+import { agentViews } from '#narration/cluster/agents.ts'
+import { agentsByPlace } from '#narration/cluster/places.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { expect, it } from 'vitest'

@@ -1,5 +1,5 @@
 /** The ids that a new app cannot have. */
-import { existingApps } from '#derive/cluster/apps.ts'
+import { existingApps } from '#narration/cluster/apps.ts'
 import { currentBranch, playbackMoment, type Session } from '#store/session/session.ts'
 
 /** Virtual ms within which a submitted app has reached Marathon. */

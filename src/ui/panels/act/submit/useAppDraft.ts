@@ -1,5 +1,5 @@
 /** State of the submit dialog: the JSON text of an app or pod, Marathon's predicted response to it, and sending it. */
-import { replacementOf } from '#derive/repairs.ts'
+import { replacementOf } from '#narration/repairs/repairs.ts'
 import { withForce } from '#model/marathon/appRequest.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { ClusterView } from '#model/marathon/answer.ts'

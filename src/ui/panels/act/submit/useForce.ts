@@ -1,5 +1,5 @@
 /** The `force` option of the dialog that updates an app or pod. */
-import { decideForceAlone } from '#derive/cluster/force.ts'
+import { decideForceAlone } from '#narration/cluster/force.ts'
 import { isForced } from '#model/marathon/appRequest.ts'
 import { sessionForAction } from '#store/playback/selectedRow.ts'
 import type { ActionDraft } from '#store/session/possible.ts'

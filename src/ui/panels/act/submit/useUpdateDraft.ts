@@ -4,8 +4,8 @@
  */
 import { asObject } from '#base/json.ts'
 import { mergeJson } from '#base/mergeJson.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { appDefinitionAt } from '#derive/trace/seriesIndex.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { appDefinitionAt } from '#facts/trace/seriesIndex.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { sessionForAction } from '#store/playback/selectedRow.ts'

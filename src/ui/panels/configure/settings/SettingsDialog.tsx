@@ -1,6 +1,6 @@
 /** Dialog for the page's settings, which are stored in this browser. */
 import { LANGS, LANGUAGES } from '#content/locales/languages.ts'
-import { DIALECTS } from '#derive/view.ts'
+import { DIALECTS } from '#facts/settings/view.ts'
 import { chooseDialect, THEMES } from '#store/commands/viewCommands.ts'
 import type { ComponentProps, ReactNode } from 'react'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'

@@ -1,5 +1,5 @@
 /** The form's agents, with one line for each group, and below it the agents that differ from their group. */
-import { resourcesText } from '#derive/text/amounts.ts'
+import { resourcesText } from '#narration/text/amounts.ts'
 import { attributesText, resourceValues, withAttributes, withResource } from '#model/scenario/agentEdits.ts'
 import type { AgentDocument } from '#model/scenario/document.ts'
 import { type ReactNode, type Ref, useState } from 'react'

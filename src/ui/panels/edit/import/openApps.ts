@@ -3,7 +3,7 @@
  * the result in a notice (a toast) or a dialog. The type `App` is the page's context, not a Marathon app.
  */
 import type { Words } from '#content/locales/words.ts'
-import { assumedPortsText } from '#derive/text/assumedPorts.ts'
+import { assumedPortsText } from '#narration/text/assumedPorts.ts'
 import { appsInGroup } from '#model/import/apps.ts'
 import { podsOf, withSubmits } from '#model/import/submits.ts'
 import { BCS_CLUSTER, DCOS_CLUSTER } from '#model/import/dcos.ts'

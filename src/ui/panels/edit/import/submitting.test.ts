@@ -1,4 +1,4 @@
-import { marathonRun } from '#derive/compare/compare.fixture.ts'
+import { marathonRun } from '#views/compare/compare.fixture.ts'
 import { readPasted } from '#model/import/files.ts'
 import { Notes } from '#model/import/note.ts'
 import { expect, it } from 'vitest'

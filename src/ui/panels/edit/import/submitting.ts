@@ -4,7 +4,7 @@
  * A file's `found` is its parsed content, and `framework` is the id of the Marathon.
  */
 import type { Words } from '#content/locales/words.ts'
-import { decideForce } from '#derive/cluster/force.ts'
+import { decideForce } from '#narration/cluster/force.ts'
 import { appsInGroup } from '#model/import/apps.ts'
 import type { ReadFile } from '#model/import/files.ts'
 import { lastVersions, submitsOf, type Submit, withCapacityForDeployments } from '#model/import/submits.ts'

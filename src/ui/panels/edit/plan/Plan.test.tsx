@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { PLAYGROUND } from '#content/scenarios/playground.ts'
-import { existingApps } from '#derive/cluster/apps.ts'
+import { existingApps } from '#narration/cluster/apps.ts'
 import { STATE_1_11 } from '#model/import/dumps.fixture.ts'
 import { FORTY } from '#model/import/fortyApps.fixture.ts'
 import { openScenarioInput } from '#store/links/opening.ts'

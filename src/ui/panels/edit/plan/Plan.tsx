@@ -1,5 +1,5 @@
 /** The dialog shown after an import. It simulates ahead and says for each app where it runs, or why it does not. */
-import { instancesOfKind } from '#derive/why/appState.ts'
+import { instancesOfKind } from '#facts/why/appState.ts'
 import { importPlanStore, type RefusedApp } from '#store/links/importPlan.ts'
 import { isLive } from '#store/live/live.ts'
 import { openDialog } from '#store/session/openPanels.ts'

@@ -1,6 +1,6 @@
 /** Finds the imported apps that were valid, but whose requests were refused in the run, as during a deployment. */
 import type { Words } from '#content/locales/words.ts'
-import { refusalsOf } from '#derive/actionRefusal.ts'
+import { refusalsOf } from '#narration/refusals/actionRefusal.ts'
 import { appsInGroup } from '#model/import/apps.ts'
 import { appIdOfAction, definitionOfAction } from '#model/marathon/appRequest.ts'
 import type { Action } from '#model/scenario/document.ts'

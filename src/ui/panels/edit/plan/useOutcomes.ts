@@ -4,10 +4,10 @@
  * An import submits new apps, and updates those that already run, which starts a rolling upgrade. We read the outcomes
  * at the horizon, which is a virtual minute after the last submit, or the end of the last upgrade if that is later.
  */
-import { appsAt } from '#derive/trace/seriesIndex.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { type Upgrade, measureUpgrade } from '#derive/history/upgradeMetrics.ts'
-import { type AppState, appStateAt, classifyAppStatus } from '#derive/why/appState.ts'
+import { appsAt } from '#facts/trace/seriesIndex.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { type Upgrade, measureUpgrade } from '#facts/history/upgradeMetrics.ts'
+import { type AppState, appStateAt, classifyAppStatus } from '#facts/why/appState.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { ImportPlan } from '#store/links/importPlan.ts'
 import { useEffect } from 'react'

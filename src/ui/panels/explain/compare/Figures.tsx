@@ -1,7 +1,7 @@
 /** Figures of a workload in both compared runs. Each is a pair of bars on one scale, and the worse bar is red. */
-import { SIDES } from '#derive/compare/chapters.ts'
-import type { WorkloadComparison } from '#derive/compare/outcomes.ts'
-import { workloadOwner } from '#derive/history/steps.ts'
+import { SIDES } from '#views/compare/chapters.ts'
+import type { WorkloadComparison } from '#views/compare/outcomes.ts'
+import { workloadOwner } from '#facts/history/steps.ts'
 import type { ReactNode } from 'react'
 import { blockStyle } from '../../../theme/fills.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'

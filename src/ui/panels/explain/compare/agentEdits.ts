@@ -1,8 +1,8 @@
 /** Describes how the agents of two compared runs differ. It reads the parsed agents, as an edit may split a group. */
 import { groupBy } from '#base/collections.ts'
-import { forBothSides, SIDES } from '#derive/compare/chapters.ts'
-import { type ChangedValue, changedValues } from '#derive/compare/edits.ts'
-import { amountText } from '#derive/text/amounts.ts'
+import { forBothSides, SIDES } from '#views/compare/chapters.ts'
+import { type ChangedValue, changedValues } from '#views/compare/edits.ts'
+import { amountText } from '#narration/text/amounts.ts'
 import { formatResources, scalarMilli } from '#model/resources.ts'
 import { SCALARS } from '#model/shortages.ts'
 import type { CompareWords, Runs } from './compareWords.ts'

@@ -1,8 +1,8 @@
 /** Puts the rows that two compared runs share at the same height, with a gap where only the other run has rows. */
-import { isOverviewRow } from '#derive/diagram/phases.ts'
-import { forBothSides, type SideName } from '#derive/compare/chapters.ts'
-import { type ComparedRun, pairRows } from '#derive/compare/differences.ts'
-import type { DiagramRow } from '#derive/diagram/types.ts'
+import { isOverviewRow } from '#views/diagram/phases.ts'
+import { forBothSides, type SideName } from '#views/compare/chapters.ts'
+import { type ComparedRun, pairRows } from '#views/compare/differences.ts'
+import type { DiagramRow } from '#views/diagram/types.ts'
 import { layoutRows, type RowLayout } from '../../../diagram/rowStack.ts'
 import { MAX_UNWINDOWED_ROWS } from '../../../diagram/useRowWindow.ts'
 

@@ -1,8 +1,8 @@
 /** The texts of a comparison, which call each side by the name of its branch. */
 import type { FeatureWords } from '#content/locales/words.ts'
-import { type Both, forBothSides } from '#derive/compare/chapters.ts'
-import { editsBetween } from '#derive/compare/edits.ts'
-import { Phrases, roundedTime } from '#derive/text/phrases.ts'
+import { type Both, forBothSides } from '#views/compare/chapters.ts'
+import { editsBetween } from '#views/compare/edits.ts'
+import { Phrases, roundedTime } from '#narration/text/phrases.ts'
 import type { Action } from '#model/scenario/document.ts'
 import type { Branch } from '#store/session/session.ts'
 import { createContext, use, useMemo } from 'react'

@@ -1,12 +1,12 @@
 /** A workload's figures in both runs. Equal figures are left out, and the one of the headline comes first. */
-import { type Both, forBothSides, type SideName, SIDES } from '#derive/compare/chapters.ts'
+import { type Both, forBothSides, type SideName, SIDES } from '#views/compare/chapters.ts'
 import {
   type DifferenceKind,
   SAME_TIME_MS,
   type WorkloadComparison,
   type WorkloadOutcome,
-} from '#derive/compare/outcomes.ts'
-import { compareService } from '#derive/history/serviceDifference.ts'
+} from '#views/compare/outcomes.ts'
+import { compareService } from '#facts/history/serviceDifference.ts'
 import type { CompareWords } from './compareWords.ts'
 
 interface Cell {

@@ -1,4 +1,4 @@
-import { LOSE_UPDATE, marathonRun } from '#derive/compare/compare.fixture.ts'
+import { LOSE_UPDATE, marathonRun } from '#views/compare/compare.fixture.ts'
 import type { App } from '#store/app.ts'
 import { comparisonStore } from '#store/compare/comparing.ts'
 import { currentBranch, type Selection, type Session } from '#store/session/session.ts'

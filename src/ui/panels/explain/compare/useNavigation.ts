@@ -6,9 +6,9 @@
  * 2. at the end of the runs, the pair that differs most;
  * 3. the pair at the playback cursor, which is a position in the left run.
  */
-import { type Both, forBothSides, type ChapterPair } from '#derive/compare/chapters.ts'
-import { type Difference, isInChapter } from '#derive/compare/differences.ts'
-import type { Cursor } from '#derive/view.ts'
+import { type Both, forBothSides, type ChapterPair } from '#views/compare/chapters.ts'
+import { type Difference, isInChapter } from '#views/compare/differences.ts'
+import type { Cursor } from '#facts/settings/view.ts'
 import { comparisonStore } from '#store/compare/comparing.ts'
 import type { Session } from '#store/session/session.ts'
 import { useEffect, useEffectEvent, useState } from 'react'

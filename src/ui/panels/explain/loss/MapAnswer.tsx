@@ -1,6 +1,6 @@
 /** One answer of the map, laid over the diagram at its row. */
-import { NORMAL_WAIT_MS } from '#derive/history/thresholds.ts'
-import type { AnswerText } from '#derive/loss/answerText.ts'
+import { NORMAL_WAIT_MS } from '#facts/history/thresholds.ts'
+import type { AnswerText } from '#views/loss/answerText.ts'
 import type { LossAnswer } from '#model/loss.ts'
 import type { ReactNode } from 'react'
 import { Icon } from '../../../widgets/Icon.tsx'

@@ -1,5 +1,5 @@
-import { type LossMap, lossMapOf } from '#derive/loss/map.ts'
-import { scanOf } from '#derive/overview/overview.ts'
+import { type LossMap, lossMapOf } from '#views/loss/map.ts'
+import { scanOf } from '#narration/chapters/overview.ts'
 import type { LossesSelection } from '#store/session/session.ts'
 import { useMemo } from 'react'
 import { useBranch } from '../../../widgets/context.ts'

@@ -6,10 +6,10 @@
  * `next` if nothing is changed, which we show above the list.
  */
 import type { Words } from '#content/locales/words.ts'
-import { triedText } from '#derive/text/fixText.ts'
-import { endsByItself, hasForecast, nextText, toldChange, withoutFixText } from '#derive/text/nextText.ts'
-import { diagnose } from '#derive/why/explain.ts'
-import type { InstanceFindings } from '#derive/why/instanceFindings.ts'
+import { triedText } from '#narration/text/fixText.ts'
+import { endsByItself, hasForecast, nextText, toldChange, withoutFixText } from '#narration/text/nextText.ts'
+import { diagnose } from '#facts/why/explain.ts'
+import type { InstanceFindings } from '#facts/why/instanceFindings.ts'
 import type { Remedies } from '#model/fixes.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'

@@ -1,7 +1,7 @@
 /** Explains an offer: the allocation run that granted it, and the choice of the framework and the agent. */
 import { memberAt } from '#base/json.ts'
-import { findOffer, nthOffer, offerCountAt } from '#derive/trace/offers.ts'
-import { resourcesText } from '#derive/text/amounts.ts'
+import { findOffer, nthOffer, offerCountAt } from '#facts/trace/offers.ts'
+import { resourcesText } from '#narration/text/amounts.ts'
 import type { WhyAgent, WhyFramework } from '#model/offerExplanations.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { TraceStore } from '#model/trace/store.ts'

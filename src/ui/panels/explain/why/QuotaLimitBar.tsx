@@ -1,5 +1,5 @@
 /** A role's quota limit as a bar: the used and free parts, and by how much one more instance would exceed it. */
-import { capacityText } from '#derive/text/factText.ts'
+import { capacityText } from '#narration/text/factText.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'

@@ -1,7 +1,7 @@
 /** Describes why an app waits and what would fix it, using the page's display names for components. */
 import type { Words } from '#content/locales/words.ts'
-import * as fixes from '#derive/text/fixText.ts'
-import * as texts from '#derive/text/whyText.ts'
+import * as fixes from '#narration/text/fixText.ts'
+import * as texts from '#narration/text/whyText.ts'
 import type { FixLabel } from '#model/fixes.ts'
 import type { Why } from '#model/explanation.ts'
 import type { CensusGroup } from '#model/headcount.ts'

@@ -1,6 +1,6 @@
 /** The head of the track of an owner of tasks (an app or a framework): status icon, name, state, and buttons. */
-import type { Owner } from '#derive/trace/owners.ts'
-import type { AppStatus } from '#derive/why/appState.ts'
+import type { Owner } from '#facts/trace/owners.ts'
+import type { AppStatus } from '#facts/why/appState.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { openDialog, type OpenPanelsStore } from '#store/session/openPanels.ts'
 import type { ComponentProps, CSSProperties, ReactNode } from 'react'

@@ -1,8 +1,8 @@
 /** The head of a row of tasks that follow each other on one agent: the one that lives at the cursor, and its menu. */
-import { stepAt } from '#derive/history/steps.ts'
-import type { Task } from '#derive/history/types.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
+import { stepAt } from '#facts/history/steps.ts'
+import type { Task } from '#facts/history/types.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
+import type { AppSnapshot } from '#facts/trace/seriesIndex.ts'
 import type { ReactNode } from 'react'
 import { taskMenuEntries } from '../../../acting/workMenus.ts'
 import { useApp, useWords } from '../../../widgets/context.ts'

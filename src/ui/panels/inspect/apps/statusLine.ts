@@ -3,8 +3,8 @@
  * For example: “3 of 3 serving (2 old); starting on agent-1”. What others believe is left to the track beside it.
  */
 import type { Words } from '#content/locales/words.ts'
-import { isRestartAt } from '#derive/history/steps.ts'
-import { frameworkName } from '#derive/text/names.ts'
+import { isRestartAt } from '#facts/history/steps.ts'
+import { frameworkName } from '#narration/text/names.ts'
 import {
   type AppState,
   type InstanceKind,
@@ -12,7 +12,7 @@ import {
   isUpgradeStuck,
   isUpgrading,
   type SchedulerOutage,
-} from '#derive/why/appState.ts'
+} from '#facts/why/appState.ts'
 
 /** The same status for less and less space. */
 export interface StatusText {

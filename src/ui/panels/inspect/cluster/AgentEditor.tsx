@@ -1,6 +1,6 @@
 /** The open card of an agent: what can be done to it now, what it has from its start, and its tasks. */
-import { agentViews } from '#derive/cluster/agents.ts'
-import { tasksOn } from '#derive/cluster/tasks.ts'
+import { agentViews } from '#narration/cluster/agents.ts'
+import { tasksOn } from '#narration/cluster/tasks.ts'
 import { findAgent } from '#model/scenario/agentEdits.ts'
 import { type ActionDraft, clusterStatusAt, noEffectReason } from '#store/session/possible.ts'
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'

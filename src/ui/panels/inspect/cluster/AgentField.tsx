@@ -1,7 +1,7 @@
 /** Hundreds of agents or more, as dots on a canvas. The groups below it say the same in words, and serve the keyboard. */
 import { clamp } from '#base/clamp.ts'
-import type { AgentView } from '#derive/cluster/agents.ts'
-import { DOT_KINDS, type DotKind, dotKindOf, type FieldGrid, fieldGrid } from '#derive/cluster/field.ts'
+import type { AgentView } from '#narration/cluster/agents.ts'
+import { DOT_KINDS, type DotKind, dotKindOf, type FieldGrid, fieldGrid } from '#narration/cluster/field.ts'
 import { type MouseEvent, type ReactNode, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'

@@ -2,9 +2,9 @@
  * The cluster in a small window: one row with a CPU bar for each agent, below its name. If they would be too narrow, the
  * row has the cluster's totals.
  */
-import { type AgentView, reachableAgents, sumUsage } from '#derive/cluster/agents.ts'
-import { agentsByPlace } from '#derive/cluster/places.ts'
-import { amountText } from '#derive/text/amounts.ts'
+import { type AgentView, reachableAgents, sumUsage } from '#narration/cluster/agents.ts'
+import { agentsByPlace } from '#narration/cluster/places.ts'
+import { amountText } from '#narration/text/amounts.ts'
 import type { ReactNode } from 'react'
 import { max } from 'd3'
 import { useApp } from '../../../widgets/context.ts'

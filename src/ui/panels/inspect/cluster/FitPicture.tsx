@@ -1,7 +1,7 @@
 /** Draws one waiting instance of an app or framework (`owner`), and the agents that come closest to fitting it. */
-import { parseAmounts } from '#derive/cluster/amounts.ts'
-import type { Owner } from '#derive/trace/owners.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import { parseAmounts } from '#narration/cluster/amounts.ts'
+import type { Owner } from '#facts/trace/owners.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import type { Explanation } from '#model/explanation.ts'
 import type { ReactNode } from 'react'
 import { cardsScene } from './cards.ts'

@@ -3,10 +3,10 @@
  * selection. `Timing` shows the phases of the app that is open in the sequence diagram. A `Launch` is one
  * task with its states and the phases of its start, up to the `moment` of playback. Its `owner` is an app or framework.
  */
-import { type Launch, launchOfTask } from '#derive/cluster/launch.ts'
-import { taskMarksAt } from '#derive/cluster/tasks.ts'
-import { timingAt } from '#derive/result/timing.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import { type Launch, launchOfTask } from '#narration/cluster/launch.ts'
+import { taskMarksAt } from '#narration/cluster/tasks.ts'
+import { timingAt } from '#narration/result/timing.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import type { ActionDraft } from '#store/session/possible.ts'

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
-import { WORDS } from '#derive/diagram/diagram.fixture.ts'
-import { cluster } from '#derive/overview/chapters.fixture.ts'
-import { resultAt } from '#derive/result/result.ts'
+import { WORDS } from '#views/diagram/diagram.fixture.ts'
+import { cluster } from '#narration/chapters/chapters.fixture.ts'
+import { resultAt } from '#narration/result/result.ts'
 import { playbackMoment } from '#store/session/session.ts'
 import { act, screen } from '@testing-library/react'
 import { expect, it } from 'vitest'

@@ -1,5 +1,5 @@
 import { wordsFor } from '#content/locales/allLanguages.ts'
-import { parseAmounts } from '#derive/cluster/amounts.ts'
+import { parseAmounts } from '#narration/cluster/amounts.ts'
 import { range } from 'd3'
 import { expect, it } from 'vitest'
 import { barScale, summedBar } from './bars.ts'

@@ -6,11 +6,11 @@
  * A `Box` is any drawn rectangle, and a block is a box in the used part. `taskBlocks.ts` makes the blocks of single
  * tasks. An `owner` is an app or a framework. `from` and `to` are amounts of the resource, not px.
  */
-import type { NamedAmounts, Usage } from '#derive/cluster/agents.ts'
-import type { Measure } from '#derive/cluster/amounts.ts'
-import type { TaskView } from '#derive/cluster/tasks.ts'
-import { ownerKey, type Owner } from '#derive/trace/owners.ts'
-import { amountText } from '#derive/text/amounts.ts'
+import type { NamedAmounts, Usage } from '#narration/cluster/agents.ts'
+import type { Measure } from '#narration/cluster/amounts.ts'
+import type { TaskView } from '#narration/cluster/tasks.ts'
+import { ownerKey, type Owner } from '#facts/trace/owners.ts'
+import { amountText } from '#narration/text/amounts.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { range, sum } from 'd3'
 import { frameworkName } from '../../../widgets/names.ts'

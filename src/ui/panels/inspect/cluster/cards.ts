@@ -2,10 +2,10 @@
  * Lays out a small cluster as a `Scene` (boxes, labels and a height): a card for each agent, by rack or zone, and then
  * the waiting instances. The cards take the tallest shape (cardShapes.ts) with which all that fits the view's `room`.
  */
-import type { AgentView } from '#derive/cluster/agents.ts'
-import { agentsByPlace, placeSizes } from '#derive/cluster/places.ts'
-import { amountText } from '#derive/text/amounts.ts'
-import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
+import type { AgentView } from '#narration/cluster/agents.ts'
+import { agentsByPlace, placeSizes } from '#narration/cluster/places.ts'
+import { amountText } from '#narration/text/amounts.ts'
+import { agentsStartedBy } from '#facts/why/agentSnapshots.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { hasRivals } from '#store/session/scenarioFacts.ts'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'

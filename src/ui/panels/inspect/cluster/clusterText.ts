@@ -1,9 +1,9 @@
 /** Texts for resource amounts, tasks and their owners (apps or frameworks) in the drawing of the cluster. */
 import type { FeatureWords } from '#content/locales/words.ts'
-import { type Amounts, type Measure, MEASURES } from '#derive/cluster/amounts.ts'
-import type { TaskMarks } from '#derive/cluster/tasks.ts'
-import type { Owner } from '#derive/trace/owners.ts'
-import { amountText, type AmountWords } from '#derive/text/amounts.ts'
+import { type Amounts, type Measure, MEASURES } from '#narration/cluster/amounts.ts'
+import type { TaskMarks } from '#narration/cluster/tasks.ts'
+import type { Owner } from '#facts/trace/owners.ts'
+import { amountText, type AmountWords } from '#narration/text/amounts.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 
 export type ClusterWords = FeatureWords<'cluster'>

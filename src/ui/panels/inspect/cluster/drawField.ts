@@ -1,7 +1,7 @@
 /** Paints the field of agents. Between two frames few dots change, and only those are painted again. */
 import { getOrAdd } from '#base/collections.ts'
-import type { AgentView } from '#derive/cluster/agents.ts'
-import { type DotKind, type FieldGrid, fullnessOf } from '#derive/cluster/field.ts'
+import type { AgentView } from '#narration/cluster/agents.ts'
+import { type DotKind, type FieldGrid, fullnessOf } from '#narration/cluster/field.ts'
 
 interface Paint {
   readonly token: string

@@ -2,9 +2,9 @@
  * The note on an agent's card that says whether a waiting instance fits there. A `Fit` has the instance's checks on
  * each agent (`candidates`), and the agents that are under its framework's decline filter (`filtered`).
  */
-import type { AgentView } from '#derive/cluster/agents.ts'
-import { fixedPortsOf, misfitText, missingAmountText } from '#derive/text/misfitText.ts'
-import { mainMisfit } from '#derive/why/mainMisfit.ts'
+import type { AgentView } from '#narration/cluster/agents.ts'
+import { fixedPortsOf, misfitText, missingAmountText } from '#narration/text/misfitText.ts'
+import { mainMisfit } from '#facts/why/mainMisfit.ts'
 import type { AgentCapacity, Misfit } from '#model/explanation.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { type ClusterWords, ownerName } from './clusterText.ts'

@@ -1,5 +1,5 @@
 /** Lays out the card for a group of similar agents in a very large cluster: their count, size and summed usage. */
-import type { AgentGroup } from '#derive/cluster/groups.ts'
+import type { AgentGroup } from '#narration/cluster/groups.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { truncate } from '../../../widgets/textWidth.ts'
 import { barScale, summedBar } from './bars.ts'

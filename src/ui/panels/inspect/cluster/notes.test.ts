@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { DICTIONARIES } from '#content/locales/dictionaries.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { RUNNING_CLUSTER } from '#content/scenarios/running-cluster.ts'
-import { overviewOfRun } from '#derive/overview/overview.fixture.ts'
+import { overviewOfRun } from '#narration/chapters/overview.fixture.ts'
 import { clusterModel } from './model.ts'
 import { agentCardNotes } from './notes.ts'
 

@@ -1,5 +1,5 @@
 /** Layout of a task's launch as a waterfall: one row for each phase, on a common time scale. */
-import type { Launch } from '#derive/cluster/launch.ts'
+import type { Launch } from '#narration/cluster/launch.ts'
 import { greatest, max, scaleLinear } from 'd3'
 import { textWidth } from '../../../widgets/textWidth.ts'
 import type { SceneLayoutContext } from './model.ts'

@@ -1,6 +1,6 @@
 /** Puts the cards or tiles of each rack or zone below its name, which can open a menu. */
-import type { AgentView } from '#derive/cluster/agents.ts'
-import type { Place } from '#derive/cluster/places.ts'
+import type { AgentView } from '#narration/cluster/agents.ts'
+import type { Place } from '#narration/cluster/places.ts'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 import type { ClusterView } from './model.ts'
 import { type Scene, shifted, stackVertically, TEXT_LINE_HEIGHT } from './scene.ts'

@@ -3,8 +3,8 @@
  * part with its top left corner at 0, 0, and combine the parts with the functions here. `drawScene.ts` draws the result
  * as SVG.
  */
-import type { PlaceName } from '#derive/cluster/places.ts'
-import type { Owner } from '#derive/trace/owners.ts'
+import type { PlaceName } from '#narration/cluster/places.ts'
+import type { Owner } from '#facts/trace/owners.ts'
 import { wrap } from '../../../diagram/wrap.ts'
 import { textWidth } from '../../../widgets/textWidth.ts'
 

@@ -1,5 +1,5 @@
 /** Draws an executor that runs several tasks, as a custom one or a pod's does: a frame around their blocks. */
-import type { TaskView } from '#derive/cluster/tasks.ts'
+import type { TaskView } from '#narration/cluster/tasks.ts'
 import { groups } from 'd3'
 import * as bars from './bars.ts'
 import { type ClusterWords, ownerName } from './clusterText.ts'

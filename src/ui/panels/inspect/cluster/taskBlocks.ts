@@ -4,12 +4,12 @@
  * (old or new during an upgrade, else none), and any discrepancy with the master's view. Each part of the bar is a
  * `Box`, a labelled rectangle. Its start, `from`, is the amount of the resource to its left, not a number of pixels.
  */
-import type { AgentView, Usage } from '#derive/cluster/agents.ts'
-import { taskMarksAt, type TaskMarks, type TaskView } from '#derive/cluster/tasks.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { workloadsUntil } from '#derive/history/steps.ts'
-import { ownerKey } from '#derive/trace/owners.ts'
-import { amountText } from '#derive/text/amounts.ts'
+import type { AgentView, Usage } from '#narration/cluster/agents.ts'
+import { taskMarksAt, type TaskMarks, type TaskView } from '#narration/cluster/tasks.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { workloadsUntil } from '#facts/history/steps.ts'
+import { ownerKey } from '#facts/trace/owners.ts'
+import { amountText } from '#narration/text/amounts.ts'
 import { parsePodTaskId } from '#model/marathon/ids.ts'
 import { groups, range, scaleLinear, sum } from 'd3'
 import * as bars from './bars.ts'

@@ -1,6 +1,6 @@
 /** The sizes of an agent's tile, and the choice between them. Lengths are in px. */
-import { placeSizes } from '#derive/cluster/places.ts'
-import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
+import { placeSizes } from '#narration/cluster/places.ts'
+import { agentsStartedBy } from '#facts/why/agentSnapshots.ts'
 import { max, sum } from 'd3'
 import { textWidth } from '../../../widgets/textWidth.ts'
 import type { ClusterView } from './model.ts'

@@ -3,11 +3,11 @@
  * memory. With hundreds of agents, similar ones share a card, which a click opens into tiles. Lengths are in px.
  * A `Scene` is a piece of the picture: boxes, labels and a height. A task's `owner` is its app, or else its framework.
  */
-import type { AgentView } from '#derive/cluster/agents.ts'
-import { groupAgents } from '#derive/cluster/groups.ts'
-import { agentsByPlace } from '#derive/cluster/places.ts'
-import { ownerKey } from '#derive/trace/owners.ts'
-import { taskMarksAt, type TaskView } from '#derive/cluster/tasks.ts'
+import type { AgentView } from '#narration/cluster/agents.ts'
+import { groupAgents } from '#narration/cluster/groups.ts'
+import { agentsByPlace } from '#narration/cluster/places.ts'
+import { ownerKey } from '#facts/trace/owners.ts'
+import { taskMarksAt, type TaskView } from '#narration/cluster/tasks.ts'
 import { groups, max } from 'd3'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 import {

@@ -1,7 +1,7 @@
 /** Hooks of the cluster picture: its style, and what a click selects. */
-import { declinesIn } from '#derive/cluster/declines.ts'
-import type { Moment } from '#derive/moment/moment.ts'
-import type { Owner } from '#derive/trace/owners.ts'
+import { declinesIn } from '#narration/cluster/declines.ts'
+import type { Moment } from '#views/moment/moment.ts'
+import type { Owner } from '#facts/trace/owners.ts'
 import { subjectsOf } from '#model/lesson/document.ts'
 import { isPlayingRows } from '#store/playback/moment.ts'
 import type { HighlightStore } from '#store/session/highlight.ts'

@@ -1,6 +1,6 @@
 /** Lays out the waiting instances below the cards, as dashed bars at the cards' scale, so that one sees where they fit. */
-import type { Waiting } from '#derive/cluster/waiting.ts'
-import { amountText } from '#derive/text/amounts.ts'
+import type { Waiting } from '#narration/cluster/waiting.ts'
+import { amountText } from '#narration/text/amounts.ts'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 import { barSegment, firstTextThatFits, isDimmed, waitingKey } from './bars.ts'
 import { type CardBar, type CardLayout, LABEL_GAP } from './cardShapes.ts'

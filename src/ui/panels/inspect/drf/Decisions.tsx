@@ -3,10 +3,10 @@
  * refusal gives the `reason` for which the allocator skipped that agent for a framework.
  */
 import { naturalOrder } from '#base/naturalOrder.ts'
-import { parseAmounts } from '#derive/cluster/amounts.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { countStepsUntil } from '#derive/history/steps.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import { parseAmounts } from '#narration/cluster/amounts.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { countStepsUntil } from '#facts/history/steps.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { AllocationRecord } from '#model/trace/records.ts'
 import { decisionsShownStore } from '#store/session/decisionsShown.ts'

@@ -9,8 +9,8 @@ import {
   TASK_SETTINGS,
   type TaskSetting,
   withTaskSetting,
-} from '#derive/drf/settings.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+} from '#facts/drf/settings.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'

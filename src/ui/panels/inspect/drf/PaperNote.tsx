@@ -1,8 +1,8 @@
 /** Compares the outcome of the DRF paper's example scenario with the result in the paper. */
-import { agentViews, sumUsage } from '#derive/cluster/agents.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
-import { tasksOn } from '#derive/cluster/tasks.ts'
-import { waitingAt } from '#derive/cluster/waiting.ts'
+import { agentViews, sumUsage } from '#narration/cluster/agents.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
+import { tasksOn } from '#narration/cluster/tasks.ts'
+import { waitingAt } from '#narration/cluster/waiting.ts'
 import type { ReactNode } from 'react'
 import { useSession } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'

@@ -1,5 +1,5 @@
 /** Input with − and + buttons for one numeric setting of a framework, such as its weight. */
-import type { Setting } from '#derive/drf/settings.ts'
+import type { Setting } from '#facts/drf/settings.ts'
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { Stepper } from '../../../widgets/Stepper.tsx'
 import { useListener } from '../../../widgets/useListener.ts'

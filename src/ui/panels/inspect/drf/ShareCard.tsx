@@ -1,8 +1,8 @@
 /** One framework in the DRF order: its share of each resource, the dominant one, and the division by the weight. */
-import type { Usage } from '#derive/cluster/agents.ts'
-import { offeredAmount } from '#derive/cluster/offered.ts'
-import type { DrfOrder, HeldResource, RankedFramework, SorterNodeShare } from '#derive/drf/order.ts'
-import { amountText, partOfTotalText } from '#derive/text/amounts.ts'
+import type { Usage } from '#narration/cluster/agents.ts'
+import { offeredAmount } from '#narration/cluster/offered.ts'
+import type { DrfOrder, HeldResource, RankedFramework, SorterNodeShare } from '#facts/drf/order.ts'
+import { amountText, partOfTotalText } from '#narration/text/amounts.ts'
 import type { QuotaPoint } from '#model/trace/series.ts'
 import type { ReactNode } from 'react'
 import { frameworkName } from '../../../widgets/names.ts'

@@ -3,7 +3,7 @@
  * of the one that gets the offer, and an entry's `sorterPath` lists its roles, then itself.
  */
 import type { FeatureWords } from '#content/locales/words.ts'
-import { isStandardResource, parseAmounts } from '#derive/cluster/amounts.ts'
+import { isStandardResource, parseAmounts } from '#narration/cluster/amounts.ts'
 import {
   explainPrecedence,
   QUOTA_STAGE,
@@ -11,7 +11,7 @@ import {
   type GrantOrder,
   type DrfOrder,
   type RankedFramework,
-} from '#derive/drf/order.ts'
+} from '#facts/drf/order.ts'
 import { useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { offerText } from '../cluster/clusterText.ts'

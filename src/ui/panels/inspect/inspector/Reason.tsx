@@ -1,5 +1,5 @@
 /** Explains the selected event: Marathon's offer checks for an accept or decline, decisions for an allocation run. */
-import { appsAt } from '#derive/trace/seriesIndex.ts'
+import { appsAt } from '#facts/trace/seriesIndex.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'

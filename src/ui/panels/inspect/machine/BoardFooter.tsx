@@ -1,6 +1,6 @@
 /** Below the board's lines: the step's changes to machines without a line, and the colour key. Its height is fixed. */
 import { sameJson } from '#base/json.ts'
-import type { BoardLine, BoardStop } from '#derive/charts/board.ts'
+import type { BoardLine, BoardStop } from '#views/charts/board.ts'
 import { machineChoice, openStateChart } from '#store/session/machineChoice.ts'
 import { cumsum } from 'd3'
 import { memo, type ReactNode, useRef } from 'react'

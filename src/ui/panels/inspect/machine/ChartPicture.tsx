@@ -5,12 +5,12 @@
  * A box is one `state` or a group of states, and a frame is a titled border around related boxes. A group of the kind
  * `fold` opens on a click. The frames near it then collapse into groups, and a click on those shows the whole chart.
  */
-import { type Arrow, type Box, type Drawing, allLeafStates } from '#derive/charts/drawing.ts'
-import type { Rect, Size } from '#derive/charts/geometry.ts'
-import { type ChartTexts, type Layout, layOutChart } from '#derive/charts/layout.ts'
-import { type MarkedLine, markedLines } from '#derive/charts/path.ts'
-import { initialLeafState, type MachineStep } from '#derive/charts/transitions.ts'
-import { stateMeaning } from '#derive/charts/meanings.ts'
+import { type Arrow, type Box, type Drawing, allLeafStates } from '#views/charts/drawing.ts'
+import type { Rect, Size } from '#views/charts/geometry.ts'
+import { type ChartTexts, type Layout, layOutChart } from '#views/charts/layout.ts'
+import { type MarkedLine, markedLines } from '#views/charts/path.ts'
+import { initialLeafState, type MachineStep } from '#views/charts/transitions.ts'
+import { stateMeaning } from '#views/charts/meanings.ts'
 import type { Chart } from '#model/chart.ts'
 import { type CSSProperties, Fragment, type ReactNode, useId, useMemo, useRef } from 'react'
 import { useWords } from '../../../widgets/context.ts'

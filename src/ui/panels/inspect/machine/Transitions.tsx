@@ -6,9 +6,9 @@
  * moves between two boxes. We reuse the texts of boxes and arrows where they fit, so that words and picture agree.
  */
 import type { Words } from '#content/locales/words.ts'
-import { boxWithState, type Drawing, allLeafStates } from '#derive/charts/drawing.ts'
-import { type Move, movesFrom, type MachineStep } from '#derive/charts/transitions.ts'
-import { stateMeaning } from '#derive/charts/meanings.ts'
+import { boxWithState, type Drawing, allLeafStates } from '#views/charts/drawing.ts'
+import { type Move, movesFrom, type MachineStep } from '#views/charts/transitions.ts'
+import { stateMeaning } from '#views/charts/meanings.ts'
 import type { Chart } from '#model/chart.ts'
 import { groups } from 'd3'
 import type { ReactNode } from 'react'

@@ -1,8 +1,8 @@
 /** The names and tooltips on the board. */
 import type { Words } from '#content/locales/words.ts'
-import { type BoardLine, type BoardStop, CHECK_KIND } from '#derive/charts/board.ts'
-import { stateMeaning } from '#derive/charts/meanings.ts'
-import { VANISHED } from '#derive/charts/strips.ts'
+import { type BoardLine, type BoardStop, CHECK_KIND } from '#views/charts/board.ts'
+import { stateMeaning } from '#views/charts/meanings.ts'
+import { VANISHED } from '#views/charts/strips.ts'
 import { ownerOf } from '#model/roles.ts'
 import { componentName, stateText } from '../../../widgets/names.ts'
 import { eventText } from './chartTexts.ts'

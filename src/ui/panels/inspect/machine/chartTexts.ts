@@ -4,9 +4,9 @@
  * `fold` is a group that a click expands. `words` holds the translations.
  */
 import type { Words } from '#content/locales/words.ts'
-import type { Arrow, Box } from '#derive/charts/drawing.ts'
-import type { ChartTexts } from '#derive/charts/layout.ts'
-import { eventOf, type Move, movesFrom } from '#derive/charts/transitions.ts'
+import type { Arrow, Box } from '#views/charts/drawing.ts'
+import type { ChartTexts } from '#views/charts/layout.ts'
+import { eventOf, type Move, movesFrom } from '#views/charts/transitions.ts'
 import type { Chart } from '#model/chart.ts'
 import { groups } from 'd3'
 import { stateText } from '../../../widgets/names.ts'

@@ -1,6 +1,6 @@
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
-import { Story } from '#derive/trace.fixture.ts'
+import { Story } from '#facts/trace/trace.fixture.ts'
 import { expect, it } from 'vitest'
 import { allMachineChoices } from './choices.ts'
 

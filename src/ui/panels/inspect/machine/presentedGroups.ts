@@ -1,7 +1,7 @@
 /** Chooses the lines of the board that fit a projector. */
-import type { BoardGroup, BoardLine } from '#derive/charts/board.ts'
-import { isGroupOfLane } from '#derive/charts/boardGroups.ts'
-import type { Chain } from '#derive/charts/chain.ts'
+import type { BoardGroup, BoardLine } from '#views/charts/board.ts'
+import { isGroupOfLane } from '#views/charts/boardGroups.ts'
+import type { Chain } from '#views/charts/chain.ts'
 import type { MachineChoice } from '#store/session/machineChoice.ts'
 
 const MAX_LINES = 8

@@ -1,4 +1,4 @@
-import { chartOf } from '#derive/charts/chartOf.ts'
+import { chartOf } from '#views/charts/chartOf.ts'
 import type { Chart } from '#model/chart.ts'
 import { useBranch } from '../../../widgets/context.ts'
 

@@ -3,8 +3,8 @@
  * The selected row and the row at the playback cursor are highlighted. Only the rows in view are rendered.
  */
 import { clamp } from '#base/clamp.ts'
-import { transcriptOf, type Transcript as Table } from '#derive/panels/transcript.ts'
-import { visibleRowWindow, scrollPositionForRow } from '#derive/panels/virtualScroll.ts'
+import { transcriptOf, type Transcript as Table } from '#views/panels/transcript.ts'
+import { visibleRowWindow, scrollPositionForRow } from '#views/panels/virtualScroll.ts'
 import { showDetails } from '#store/session/sidePanels.ts'
 import { range } from 'd3'
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef, useState } from 'react'

@@ -1,8 +1,8 @@
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
-import { Transcript } from '#derive/panels/transcript.ts'
-import { SCENARIO, Story } from '#derive/trace.fixture.ts'
-import { DEFAULT_VIEW } from '#derive/view.ts'
+import { Transcript } from '#views/panels/transcript.ts'
+import { SCENARIO, Story } from '#facts/trace/trace.fixture.ts'
+import { DEFAULT_VIEW } from '#facts/settings/view.ts'
 import { describe, expect, it } from 'vitest'
 import { cellsOf } from './cells.ts'
 

@@ -1,9 +1,9 @@
 /** Texts of the cells in a row of the transcript, the table of a run's messages and other events. */
 import type { Words } from '#content/locales/words.ts'
-import { hostNameOf } from '#derive/diagram/hostNames.ts'
-import type { Transcript } from '#derive/panels/transcript.ts'
-import { explainRecord } from '#derive/steps/explainRecord.ts'
-import { shownStepOf } from '#derive/trace/launchStep.ts'
+import { hostNameOf } from '#views/diagram/hostNames.ts'
+import type { Transcript } from '#views/panels/transcript.ts'
+import { explainRecord } from '#views/steps/explainRecord.ts'
+import { shownStepOf } from '#facts/trace/launchStep.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { componentName, messageText } from '../../../widgets/names.ts'
 import { recordSentence, recordTitle } from '../../../wording/sentence.ts'

@@ -8,8 +8,8 @@ import {
   nextOfferedFramework,
   WEIGHT_AHEAD_MS,
   weightToBeFirst,
-} from '#derive/decide/contenders.ts'
-import { freeOnAgent } from '#derive/story/amount.ts'
+} from '#views/decide/contenders.ts'
+import { freeOnAgent } from '#narration/launchSteps/amount.ts'
 import type { Decision } from '#model/offerExplanations.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { branchWithDecision } from '#store/session/userDecision.ts'

@@ -2,8 +2,8 @@
  * A waiting app in the exercise "Now you decide", drawn as a block whose size shows its CPUs and memory. The user drags
  * or clicks it into the offer, and clicks again to take it out.
  */
-import { lackingResource, type WaitingApp } from '#derive/decide/offerChoice.ts'
-import type { CpusAndMemory } from '#derive/story/amount.ts'
+import { lackingResource, type WaitingApp } from '#views/decide/offerChoice.ts'
+import type { CpusAndMemory } from '#narration/launchSteps/amount.ts'
 import type { CSSProperties, MouseEvent, ReactNode, RefObject } from 'react'
 import styles from './decide.module.css'
 import { useDecideWords } from './decideWords.ts'

@@ -9,7 +9,7 @@ import {
   type LaunchedApps,
   offerChoice,
   leftoverResources,
-} from '#derive/decide/offerChoice.ts'
+} from '#views/decide/offerChoice.ts'
 import type { Decision } from '#model/offerExplanations.ts'
 import { switchToDocument } from '#store/links/opening.ts'
 import { closeDialog } from '#store/session/openPanels.ts'

@@ -1,5 +1,5 @@
 /** Shows the CPUs and memory of each framework, so that the user can guess which one DRF serves next. */
-import type { Contenders } from '#derive/decide/contenders.ts'
+import type { Contenders } from '#views/decide/contenders.ts'
 import type { CSSProperties, ReactNode } from 'react'
 import { frameworkName } from '../../../widgets/names.ts'
 import { RoleBadge } from '../../../widgets/RoleBadge.tsx'

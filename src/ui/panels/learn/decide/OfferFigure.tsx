@@ -2,8 +2,8 @@
  * An offer drawn to scale: CPUs are the width, memory is the height. Each launched app uses up some of both, so the
  * apps lie corner to corner along the diagonal, and the rectangle after the last app is what stays free.
  */
-import { type LaunchedApps, type OfferChoice, leftoverResources, type WaitingApp } from '#derive/decide/offerChoice.ts'
-import type { CpusAndMemory } from '#derive/story/amount.ts'
+import { type LaunchedApps, type OfferChoice, leftoverResources, type WaitingApp } from '#views/decide/offerChoice.ts'
+import type { CpusAndMemory } from '#narration/launchSteps/amount.ts'
 import { type CSSProperties, type ReactNode, type Ref, useLayoutEffect, useRef } from 'react'
 import { useApp } from '../../../widgets/context.ts'
 import styles from './decide.module.css'

@@ -1,6 +1,6 @@
 /** The user answers an offer as the scheduler: drags apps into it to launch them, or declines it for some time. */
-import { type LaunchedApps, type OfferChoice, leftoverResources } from '#derive/decide/offerChoice.ts'
-import { amountText } from '#derive/text/amounts.ts'
+import { type LaunchedApps, type OfferChoice, leftoverResources } from '#views/decide/offerChoice.ts'
+import { amountText } from '#narration/text/amounts.ts'
 import { type ReactNode, useRef, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { Segmented } from '../../../widgets/Segmented.tsx'

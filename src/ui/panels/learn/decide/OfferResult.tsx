@@ -1,5 +1,5 @@
 /** Compares the user's answer to an offer with the simulated scheduler's. An empty launch list is a decline. */
-import { couldMarathonChoose, type LaunchedApps, type OfferChoice } from '#derive/decide/offerChoice.ts'
+import { couldMarathonChoose, type LaunchedApps, type OfferChoice } from '#views/decide/offerChoice.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ReactNode } from 'react'
 import { frameworkName } from '../../../widgets/names.ts'

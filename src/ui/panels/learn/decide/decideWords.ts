@@ -1,6 +1,6 @@
 /** Texts of “Now you decide”, filled with amounts and names. */
-import type { CpusAndMemory } from '#derive/story/amount.ts'
-import { cpusAndMemoryText } from '#derive/text/amounts.ts'
+import type { CpusAndMemory } from '#narration/launchSteps/amount.ts'
+import { cpusAndMemoryText } from '#narration/text/amounts.ts'
 import { useWords } from '../../../widgets/context.ts'
 
 export type DecideWords = ReturnType<typeof useDecideWords>

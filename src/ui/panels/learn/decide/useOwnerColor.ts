@@ -1,4 +1,4 @@
-import { type Owner, ownerColorIndex } from '#derive/trace/owners.ts'
+import { type Owner, ownerColorIndex } from '#facts/trace/owners.ts'
 import type { CSSProperties } from 'react'
 import { useBranch } from '../../../widgets/context.ts'
 import { colorVariables } from '../../../theme/fills.ts'

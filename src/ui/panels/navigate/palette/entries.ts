@@ -1,7 +1,7 @@
 /** What the palette lists: the commands, and the entries of the menus that act on the cluster and its apps. */
 import type { Words } from '#content/locales/words.ts'
-import { existingApps } from '#derive/cluster/apps.ts'
-import { appName } from '#derive/trace/appName.ts'
+import { existingApps } from '#narration/cluster/apps.ts'
+import { appName } from '#facts/trace/appName.ts'
 import type { App } from '#store/app.ts'
 import { COMMANDS, keysOf } from '#store/commands/commands.ts'
 import { chooseTab, TABS } from '#store/session/level.ts'

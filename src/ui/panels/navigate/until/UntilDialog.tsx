@@ -1,5 +1,5 @@
 /** The “Run until” dialog: a condition, the progress of the search for it, and options if it is never met. */
-import { CONDITIONS, type Condition } from '#derive/search/until.ts'
+import { CONDITIONS, type Condition } from '#views/search/until.ts'
 import { MESSAGE_KINDS, type MessageKind } from '#model/messages/catalogue.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { SearchOutcome, SearchProgress } from '#store/playback/until.ts'

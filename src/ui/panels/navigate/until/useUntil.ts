@@ -1,5 +1,5 @@
 /** Runs the search of the "Run until" dialog, reports its progress, and moves the playback cursor to the result. */
-import type { Condition } from '#derive/search/until.ts'
+import type { Condition } from '#views/search/until.ts'
 import { searchAhead, type SearchOutcome, type SearchProgress } from '#store/playback/until.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { showDetails } from '#store/session/sidePanels.ts'

@@ -1,7 +1,7 @@
 /** The presenter's notes: text for the current step, the next headline, a clock. */
 import type { Words } from '#content/locales/words.ts'
-import { momentAt } from '#derive/moment/moment.ts'
-import { headlineOf } from '#derive/steps/step.ts'
+import { momentAt } from '#views/moment/moment.ts'
+import { headlineOf } from '#views/steps/step.ts'
 import { usePartTexts, useProgress } from '#features/lessons/ui/lessons/useLesson.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { sessionAsShown } from '#store/playback/selectedRow.ts'
