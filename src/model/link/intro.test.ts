@@ -12,21 +12,21 @@ const anyText = fc.string({ unit: 'binary', maxLength: 400, size: 'max' })
 async function expectSameRun(link: string) {
   const { intro, ...run } = await open(link)
   expect(run).toEqual(await open(LINK))
-  for (const text of [intro?.headline ?? '', intro?.note ?? '']) {
+  for (const text of [intro?.title ?? '', intro?.headline ?? '', intro?.note ?? '']) {
     expect([...text].length).toBeLessThanOrEqual(MAX_INTRO_LENGTH)
     expect(text).not.toMatch(/[\p{Cc}\u202A-\u202E\u2066-\u2069\uFFFD]/u)
   }
   return intro
 }
 
-describe('the headline and the note of a link', () => {
+describe('the title, the headline and the note of a link', () => {
   it('arrive as they were written', async () => {
-    const words = { headline: '/web 中断了 86 秒', note: '<b>50% & more</b> #3 🙂' }
+    const words = { title: '<i>Tuesday</i> & 周二_', headline: '/web 中断了 86 秒', note: '<b>50% & more</b> #3 🙂' }
     expect(await expectSameRun(withIntro(LINK, { ...words, above: 'After agent-1 lost power' }))).toEqual(words)
   })
 
   it('are left out if they are empty, and never come last', () => {
-    expect(withIntro(LINK, { headline: '', note: ' ' })).toBe(LINK)
+    expect(withIntro(LINK, { title: ' ', headline: '', note: ' ' })).toBe(LINK)
     expect(withIntro('#/s/first-app?v=1', { note: 'Hi' })).toBe('#/s/first-app?say=SGk&v=1')
   })
 
@@ -38,7 +38,7 @@ describe('the headline and the note of a link', () => {
   it('are cut and cleaned, whatever the sender writes', async () =>
     await fc.assert(
       fc.property(anyText, anyText, anyText, async (headline, above, note) => {
-        const intro = await expectSameRun(withIntro(LINK, { headline, above, note }))
+        const intro = await expectSameRun(withIntro(LINK, { title: note, headline, above, note }))
         expect(intro?.isNoteDamaged).toBeUndefined()
       }),
       { seed: 1 },
@@ -50,7 +50,7 @@ describe('the headline and the note of a link', () => {
     const value = fc.oneof(bytes, punctuation, anyText).map((text) => text.replaceAll('&', ''))
     return fc.assert(
       fc.property(value, value, fc.boolean(), async (h, say, isLast) => {
-        const pairs = `h=${h}&say=${say}`
+        const pairs = `name=${say}&h=${h}&say=${say}`
         await expectSameRun(isLast ? `${LINK}&${pairs}` : LINK.replace('&view', () => `&${pairs}&view`))
       }),
       { seed: 1, numRuns: 300 },

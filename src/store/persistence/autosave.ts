@@ -16,7 +16,7 @@ const BACKOFF_FACTOR = 10
 /** A write also seems slow if the page was busy meanwhile, which must not leave later edits unsaved for minutes. */
 const MAX_BACKOFF_MS = 10_000
 /** The parts of a session in which the user's work can change. */
-const USER_WORK_KEYS = ['branches', 'drafts', 'branchSteps', 'isImported'] as const
+const USER_WORK_KEYS = ['branches', 'drafts', 'branchSteps', 'isImported', 'title'] as const
 
 const hasOpenScenario = (session: Session): boolean => session.branchIds.length > 0
 

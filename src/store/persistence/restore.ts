@@ -28,7 +28,7 @@ function restoreSteps({ closed = [], left = [] }: Workspace, branches: readonly 
 
 /** Replaces the open workspace. `at`: cursor instead of the stored one. Returns false if no branch can be opened. */
 export function restoreWorkspace(writer: SessionWriter, workspace: Workspace, at: Cursor | null = null): boolean {
-  const { id, base, drafts, isImported = false, isReceived = false } = workspace
+  const { id, base, drafts, isImported = false, isReceived = false, title = null } = workspace
   const branches = workspace.branches.flatMap(restoreBranch)
   const current = branches.find((branch) => branch.id === workspace.current) ?? branches[0]
   if (!current) return false
@@ -44,6 +44,7 @@ export function restoreWorkspace(writer: SessionWriter, workspace: Workspace, at
     workspace: id,
     isImported,
     isReceived,
+    title,
     branchSteps: restoreSteps(workspace, branches),
     drafts,
   })

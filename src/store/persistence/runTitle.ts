@@ -8,12 +8,12 @@ function copyKind({ isRedacted, isOnlyReceived, isFork }: WorkspaceSummary) {
   return isFork ? 'fork' : null
 }
 
-/** Names a stored run by its scenario and its first apps, and says if it is a copy: "Playground: /web, /api". */
+/** Names a stored run by its title, or else by its scenario and first apps, and says if it is a copy: "Playground: /web, /api". */
 export function runTitle({ t, lang, colon }: Words, run: WorkspaceSummary): string {
   const { title, apps = [] } = run
   const scenario = translatedText(title ?? undefined, lang) || t('scenario.untitled')
   const listed = apps.map((app, index) => (index < MAX_LISTED_APPS ? app : '…'))
-  const name = apps.length === 0 ? scenario : `${scenario}${colon}${listed.join(', ')}`
+  const name = run.runTitle || (apps.length === 0 ? scenario : `${scenario}${colon}${listed.join(', ')}`)
   const kind = copyKind(run)
   return kind ? t(`scenario.copy.${kind}`, { name }) : name
 }

@@ -28,6 +28,8 @@ export interface WorkspaceSummary {
   /** Whether it came from a link, and the user has not changed it. */
   readonly isOnlyReceived?: boolean
   readonly isFork?: boolean
+  /** The text of the run's own title, if it has one; `title` is the scenario's. */
+  readonly runTitle?: string
 }
 
 /** Cached, because every move of the cursor saves the workspace. */
@@ -42,8 +44,8 @@ function contentsOf(document: ScenarioDocument) {
 }
 
 /** A link can bring markers and a second branch, but no undo steps, drafts or generated branch names. */
-function hasUserChanges({ branches, drafts, closed = [] }: Workspace): boolean {
-  if (closed.length > 0 || Object.keys(drafts).length > 0) return true
+function hasUserChanges({ branches, drafts, title, closed = [] }: Workspace): boolean {
+  if (title?.isReceived === false || closed.length > 0 || Object.keys(drafts).length > 0) return true
   return branches.some(({ undo = [], redo = [], made }) => undo.length > 0 || redo.length > 0 || made !== undefined)
 }
 
@@ -66,6 +68,7 @@ export function summaryOf(workspace: Workspace): WorkspaceSummary {
     isRedacted,
     isOnlyReceived: isReceived && !hasUserChanges(workspace),
     isFork,
+    ...(workspace.title && { runTitle: workspace.title.text }),
   }
 }
 

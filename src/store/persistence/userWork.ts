@@ -23,8 +23,8 @@ export function editableValues({
   return [id, document, name, isNamed, markers, frames, undo, redo]
 }
 
-export function userWork({ branchIds, branches, drafts, branchSteps, isImported }: Session): UserWork {
-  return [drafts, branchSteps, isImported, ...branchIds.flatMap((id) => editableValues(branches[id] as Branch))]
+export function userWork({ branchIds, branches, drafts, branchSteps, isImported, title }: Session): UserWork {
+  return [drafts, branchSteps, isImported, title, ...branchIds.flatMap((id) => editableValues(branches[id] as Branch))]
 }
 
 export function isSameWork(a: UserWork, b: UserWork): boolean {
@@ -43,6 +43,7 @@ export function isWorthKeeping(session: Session): boolean {
   if (hasBranched || Object.keys(drafts).length > 0 || hasEdits(currentBranch(session))) return true
   // An embedded page opens its scenario again on each load.
   if (embed) return false
+  if (session.title) return true
   const original = builtIn(base)
   return !original || !sameDocument(currentBranch(session).document, original)
 }

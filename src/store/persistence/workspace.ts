@@ -15,6 +15,7 @@ import { builtIn } from '../links/builtIn.ts'
 import { parseGeneratedName } from '../session/branchName.ts'
 import { MAX_MARKER_NAME_LENGTH, MAX_MARKERS } from '../session/markers.ts'
 import type { Branch, Cursor, Marker, Restart, SavedFrame, Session } from '../session/session.ts'
+import { parseTitle, type RunTitle } from '../session/title.ts'
 import type { Puts } from './storage.ts'
 import { summaryOf } from './summary.ts'
 
@@ -77,6 +78,7 @@ export interface Workspace {
   readonly isImported?: boolean
   /** Whether it began as a link. */
   readonly isReceived?: boolean
+  readonly title?: RunTitle | null
   /** Whether it was saved beside another tab's version of the same workspace. */
   readonly isFork?: boolean
   readonly closed?: readonly ClosedBranch[]
@@ -134,6 +136,7 @@ export function savedWork(session: Session): Omit<Workspace, 'id' | 'edition' | 
     drafts,
     isImported,
     ...(isReceived && { isReceived }),
+    ...(session.title && { title: session.title }),
     closed,
     ...(left.length > 0 && { left }),
   }
@@ -257,6 +260,7 @@ export function parseWorkspace(value: unknown, id: string): Workspace | null {
     drafts: Object.fromEntries(drafts.filter((entry): entry is [string, string] => typeof entry[1] === 'string')),
     isImported: value['isImported'] === true,
     ...(value['isReceived'] === true && { isReceived: true }),
+    ...('title' in value && { title: parseTitle(value['title']) }),
     ...(value['isFork'] === true && { isFork: true }),
     closed: asObjects(value['closed']).flatMap(parseClosedBranch),
     left: asObjects(value['left']).map((step) => ({ id: String(step['id']), edits: parseEditCounts(step['edits']) })),
