@@ -33,6 +33,7 @@ for (const lang of ['en', 'zh'] as const) {
       await expect(lesson.headline(WEIGHT)).toBeVisible({ timeout: 20_000 })
       const { stop } = (await played(WHO_IS_NEXT)).partPositions[WEIGHT]
       await expect.poll(() => mesoscope.state()).toMatchObject({ at: stop.at, playing: false })
+      await lesson.answer(WEIGHT, { isRight: true }).click()
       await mesoscope.breakIt('act.more')
       await choose('setWeight')
       await dialog.getByRole('combobox', { name: say('key.role'), exact: true }).fill('B')

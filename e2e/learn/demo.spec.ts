@@ -108,9 +108,10 @@ test.describe('with reduced motion', () => {
     await page.keyboard.press('PageUp')
     await expect(shown.headline(3)).toBeVisible()
 
-    // Flow has no controls between exercises, but the Overview does.
+    // Between exercises, only a component's own menu acts on the cluster.
     await page.keyboard.press('v')
-    await mesoscope.breakIt('act.crash')
+    await expect(page.getByRole('button', { name: 'Break it' })).toHaveCount(0)
+    await page.locator('[data-head=master]').click({ button: 'right' })
     await mesoscope.menuItem('Crash the master').click()
     await page.keyboard.press('v')
     await expect(page.locator('[data-flow]')).toBeVisible()

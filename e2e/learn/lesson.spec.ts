@@ -25,11 +25,10 @@ test.describe('lesson 1', () => {
         await expect(lesson.region).toContainText(TWELVE_STEPS.parts[GOAL]?.task?.hint.en ?? '')
         await lesson.doByHand(step)
       } else if (step === GOAL - 1) {
-        // More clicks in the place of Next must not perform the task.
-        const { x, y, width, height } = await lesson.next.boundingBox()
+        // More clicks on Next must not perform the task.
         await lesson.next.dblclick()
         await expect(lesson.doIt).toBeVisible()
-        await mesoscope.page.mouse.click(x + width / 2, y + height / 2)
+        await lesson.next.click({ force: true })
         await expect(lesson.region.locator('[data-state=open]')).toContainText(TEXTS.en.lessons.held)
       } else await lesson.next.click()
     }
@@ -59,7 +58,11 @@ test.describe('lesson 1', () => {
       const { task, question } = TWELVE_STEPS.parts[step]
       // Enter alone neither answers nor solves anything.
       if (task || question) await expect(lesson.region.locator('[data-lesson-text]')).toBeFocused()
-      if (question) for (const key of ['Tab', 'Enter']) await page.keyboard.press(key)
+      if (question) {
+        const termCount = await lesson.region.locator('[data-lesson-text] > p button').count()
+        for (let n = 0; n <= termCount; n += 1) await page.keyboard.press('Tab')
+        await page.keyboard.press('Enter')
+      }
       if (!task) await expect(lesson.next).toBeFocused()
       await page.keyboard.press(task ? 'PageDown' : 'Enter')
     }

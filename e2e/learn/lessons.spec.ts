@@ -77,7 +77,9 @@ for (const { lang, ...screen } of SCREENS) {
           await expectSubjects(page, isPhone && part.question ? outsideDiagram(part) : part, `part ${n + 1}`)
           await check.look(`part ${n + 1}`, essentials(shown, n))
           const { x, y, height } = await shown.next.boundingBox()
-          placesOfNext.add([x, y + height / 2].map(Math.round).join())
+          // Tracks and a task's controls raise the card's lower edge, and Next with it.
+          const card = await shown.region.boundingBox()
+          placesOfNext.add([x, card.y + card.height - y - height / 2].map(Math.round).join())
           if (!isPhone && lesson.id === 'who-is-next')
             expect(
               (await page.locator('[data-head]', { hasText: 'memory-hungry' }).locator('b').boundingBox()).height,

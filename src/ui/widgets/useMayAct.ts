@@ -1,7 +1,7 @@
 import { hasEnding } from '#model/lesson/document.ts'
 import { useOpenPanels } from './context.ts'
 
-/** Whether Flow offers its controls. A lesson has them only for a task or a goal, and once it has ended. */
+/** Whether the page offers its controls. A lesson has them only for a task or a goal, and once it has ended. */
 export function useMayAct(): boolean {
   return useOpenPanels(({ lesson, part, isTaskOpen, isAtEnding }) => {
     if (!lesson || isTaskOpen || isAtEnding || lesson.parts[part]?.goal) return true

@@ -45,7 +45,6 @@ export default {
   'lesson.title': 'Lesson',
   'lesson.step': 'Part {n} of {of}',
   'lesson.close': 'Exit the lesson',
-  'lesson.terms': 'New terms',
   'lesson.goal': 'Your turn.',
   'lesson.do': 'Do it for me',
   'lesson.following': 'Next lesson',

@@ -40,7 +40,6 @@ export default {
   'lesson.title': '课程',
   'lesson.step': '第 {n} 部分，共 {of} 部分',
   'lesson.close': '结束课程',
-  'lesson.terms': '新术语',
   'lesson.goal': '轮到你了。',
   'lesson.do': '替我完成',
   'lesson.following': '下一课',

@@ -1,4 +1,4 @@
-/** Glossary terms that each part of a lesson uses for the first time. Their definitions are shown at that part. */
+/** Glossary terms that each part of a lesson uses for the first time. The handout lists their definitions. */
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import { type Bilingual, lessonText } from '#model/lesson/text.ts'
 

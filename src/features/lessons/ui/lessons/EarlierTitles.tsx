@@ -1,4 +1,4 @@
-/** The titles of a lesson's earlier parts, faded like their rows in Flow beside them. */
+/** The titles of a lesson's earlier parts, faded above the current one. */
 import { partTextFormatter } from '#features/lessons/views/placeholders.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { memo, type ReactNode } from 'react'
