@@ -7,6 +7,7 @@ import { type Result, ok } from '#base/result.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { minimalDocument } from '../scenario/print.ts'
 import { packedCompared } from './compared.ts'
+import { packedEarlier } from './earlier.ts'
 import { type RawLink, formatFragment } from './fragment.ts'
 import { paramsOf, positionParams, viewParams } from './keys.ts'
 import { lessonParams } from './lesson.ts'
@@ -30,6 +31,7 @@ export async function encodeLink(
   if (!scenario.ok) return scenario
   const { source, params } = scenario.value
   const comparison = parts.compared ? await packedCompared(parts.document, parts.compared, deflate, limits) : ''
+  const earlier = parts.earlier ? await packedEarlier(parts.document, parts.earlier, deflate, limits) : undefined
   const lesson = parts.lesson ? await lessonParams(parts.document, parts.lesson, deflate, limits) : ok({})
   if (!lesson.ok) return lesson
   const { m: markers, ...view } = viewParams(parts.view ?? {})
@@ -39,7 +41,7 @@ export async function encodeLink(
     ...paramsOf({ v: LINK_VERSION, seed: params['seed'], m: markers }),
     ...(parts.position ? positionParams(parts.position) : {}),
     ...view,
-    ...paramsOf({ x: params['x'], c: comparison || undefined }),
+    ...paramsOf({ x: params['x'], c: comparison || undefined, was: earlier }),
     ...lesson.value,
   }
   return ok(formatFragment({ source, params: allParams }))

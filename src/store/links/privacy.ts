@@ -7,11 +7,21 @@ import { liveStore } from '../live/live.ts'
 import { branchInComparison } from '../compare/comparing.ts'
 import { type Branch, currentBranch, type Session } from '../session/session.ts'
 import { builtIn } from './builtIn.ts'
+import { sameDocument } from './opening.ts'
 
 /** The documents that a link to the session contains: the current one, and the one that it is compared with. */
 export function documentsOnScreen(session: Session): readonly ScenarioDocument[] {
   const other = branchInComparison(session)
   return [currentBranch(session).document, ...(other ? [other.document] : [])]
+}
+
+/** The scenario as the user received it, if they have changed it since. A link that shows a comparison has none. */
+export function earlierVersionOf(session: Session): ScenarioDocument | null {
+  const { isReceived, opened, embed, comparedWith } = session
+  if (!isReceived || !opened || embed || comparedWith !== null) return null
+  // Playing past the end of a run extends it, which is no change by the user.
+  const { document } = currentBranch(session)
+  return sameDocument({ ...opened, untilMs: 0 }, { ...document, untilMs: 0 }) ? null : opened
 }
 
 /** The documents on the screen that are not an unchanged built-in scenario. */

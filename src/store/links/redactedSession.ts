@@ -7,8 +7,8 @@ import { branchInComparison } from '../compare/comparing.ts'
 import { advanceFurthestPosition } from '../session/seen.ts'
 import { type Branch, currentBranch, type Session } from '../session/session.ts'
 import { OffscreenRuns } from '../simulator/offscreenRuns.ts'
-import { isRedacted } from './writeLink.ts'
-import { sharedBranchName } from './privacy.ts'
+import { isRedacted, sharedDocuments } from './writeLink.ts'
+import { earlierVersionOf, sharedBranchName } from './privacy.ts'
 
 const branchesOnScreen = (session: Session): readonly Branch[] =>
   [currentBranch(session), branchInComparison(session)].filter((branch) => branch !== undefined)
@@ -23,7 +23,7 @@ export function hasReplacedTexts(session: Session): boolean {
 export async function redactedSession({ makeWorker }: App, session: Session): Promise<Session | null> {
   if (!hasReplacedTexts(session)) return session
   const originals = branchesOnScreen(session)
-  const documents = redactTogether(originals.map(({ document }) => document))
+  const documents = redactTogether(sharedDocuments(session, null))
   const branches = { ...session.branches }
   const runs = new OffscreenRuns(makeWorker)
   try {
@@ -40,5 +40,5 @@ export async function redactedSession({ makeWorker }: App, session: Session): Pr
   }
   // The timeline reaches the furthest time seen, which is remembered by trace.
   advanceFurthestPosition({ ...session, branches, cursor: advanceFurthestPosition(session) })
-  return { ...session, branches }
+  return { ...session, branches, opened: earlierVersionOf(session) ? documents.at(-1) : undefined }
 }

@@ -7,6 +7,7 @@
  *   up to there, so that the recipient notices if the run differs.
  * - `view`: the settings of the diagram.
  * - `compared`: the second branch, while two are shown side by side.
+ * - `earlier`: the scenario as the user received it, if they have changed it. Never beside `compared` or `lesson`.
  * - `lesson`: the guided lesson that is playing. Its `source` is the id of a built-in lesson, or a whole custom lesson.
  */
 import { must } from '#base/assert.ts'
@@ -29,7 +30,7 @@ import { lessonDocuments, redactLesson } from './lessonSecrets.ts'
 import { linkViewOf } from './linkView.ts'
 import { workspaceAddressOf } from './workspaceQuery.ts'
 import { withReference } from './originalRun.ts'
-import { isPrivate, documentsOnScreen, sharedBranchName, showsRealData } from './privacy.ts'
+import { isPrivate, documentsOnScreen, earlierVersionOf, sharedBranchName, showsRealData } from './privacy.ts'
 import { cursorPosition } from './linkPosition.ts'
 
 /** Cached checksums of a trace; rebuilt when an edit truncates the trace. */
@@ -53,6 +54,7 @@ function linkPartsOf(session: Session, lesson: PlayingLesson): LinkParts {
         : position,
     view: linkViewOf(session),
     compared: other ? comparedPart(session, branch, other) : null,
+    earlier: lesson ? null : earlierVersionOf(session),
     lesson,
   }
 }
@@ -83,12 +85,12 @@ function isCustomLesson(lesson: LinkParts['lesson']): lesson is LinkLesson<Lesso
   return typeof lesson?.source === 'object'
 }
 
-/** Replaces the link's own document and, if there is one, the compared document. */
+/** Replaces the link's own document and, if there is one, the compared document or the earlier version. */
 function withDocuments(parts: LinkParts, [own, other]: readonly ScenarioDocument[]): LinkParts {
   const compared = parts.compared && other ? { ...parts.compared, document: other } : null
   const document = must(own, 'a link has a document')
   const position = parts.position ? redactPosition(parts.position, parts.document, document) : null
-  return { ...parts, position, document, compared }
+  return { ...parts, position, document, compared, earlier: (parts.earlier && other) ?? null }
 }
 
 /**
@@ -96,14 +98,15 @@ function withDocuments(parts: LinkParts, [own, other]: readonly ScenarioDocument
  * values get equal placeholders. A redacted scenario simulates the same, so the position stays valid.
  */
 function redactedParts(parts: LinkParts): LinkParts {
-  const { document, compared, lesson } = parts
-  const documents = compared ? [document, compared.document] : [document]
+  const { document, compared, earlier, lesson } = parts
+  const other = compared?.document ?? earlier
+  const documents = other ? [document, other] : [document]
   if (isCustomLesson(lesson)) {
     const { lesson: source, runs: redactedDocuments } = redactLesson(lesson.source, documents)
     return { ...withDocuments(parts, redactedDocuments), lesson: { ...lesson, source } }
   }
   // For a single document both functions give the same result, but `redactForSharing` caches it.
-  return withDocuments(parts, compared ? redactTogether(documents) : [redactForSharing(document).document])
+  return withDocuments(parts, other ? redactTogether(documents) : [redactForSharing(document).document])
 }
 
 /** Whether redaction replaces any value in a link to the session. */
@@ -113,7 +116,10 @@ export function isRedacted(session: Session, lesson: PlayingLesson): boolean {
 
 /** Every document whose values a link to the session contains. */
 export function sharedDocuments(session: Session, lesson: PlayingLesson): readonly ScenarioDocument[] {
-  return [...documentsOnScreen(session), ...(isCustomLesson(lesson) ? lessonDocuments(lesson.source) : [])]
+  const shown = documentsOnScreen(session)
+  if (isCustomLesson(lesson)) return [...shown, ...lessonDocuments(lesson.source)]
+  const earlier = lesson ? null : earlierVersionOf(session)
+  return earlier ? [...shown, earlier] : shown
 }
 
 async function encodeFragment(parts: LinkParts, skipsRedaction: boolean, limits?: LinkLimits): Promise<string | null> {
@@ -154,7 +160,8 @@ export async function linkOf(
  * storage. An embedded page then gets null and keeps its address.
  */
 export async function addressBarFragment(session: Session, lesson: PlayingLesson = null): Promise<string | null> {
-  const link = staysOutOfAddress(session, lesson) ? null : await linkOf(session, lesson)
+  // Only a shared link is a reply, with the version that was received.
+  const link = staysOutOfAddress(session, lesson) ? null : await linkOf({ ...session, isReceived: false }, lesson)
   if (link === null) return session.embed ? null : workspaceAddressOf(session)
   return isPrivate(session) ? withReference(link, session) : link
 }

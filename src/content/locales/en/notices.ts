@@ -39,6 +39,7 @@ export default {
   'notice.link.redacted':
     'This version of the run is no longer stored, so values that could hold secrets are replaced by placeholders.',
   'notice.link.position': 'The position in this link cannot be read, so the run opens at its start.',
+  'notice.link.earlier': 'This link is damaged, so it cannot show what its sender changed.',
   'notice.link.compared': 'The branch that this link compares with cannot be read: {about}',
   'notice.link.lesson': 'The lesson in this link has errors, so only its scenario was opened:',
   'notice.link.lessonDamaged':

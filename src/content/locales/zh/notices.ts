@@ -35,6 +35,7 @@ export default {
   'notice.link.scenario': '此链接中的场景有错误（{about}）：',
   'notice.link.redacted': '此版本的运行已不再保存，因此可能含有敏感信息的值已替换为占位符。',
   'notice.link.position': '此链接中的时刻无法读取；从头开始。',
+  'notice.link.earlier': '此链接已损坏，无法显示发送者做了哪些修改。',
   'notice.link.compared': '此链接中用于比较的分支无法读取：{about}',
   'notice.link.lesson': '此链接中的课程有错误，因此只打开了它的场景：',
   'notice.link.lessonDamaged': '此链接中的课程已损坏或被截断，因此只打开了它的场景。请索取完整链接或课程文件。',
