@@ -21,8 +21,13 @@ async function expectSameRun(link: string) {
 
 describe('the title, the headline and the note of a link', () => {
   it('arrive as they were written', async () => {
-    const words = { title: '<i>Tuesday</i> & 周二_', headline: '/web 中断了 86 秒', note: '<b>50% & more</b> #3 🙂' }
-    expect(await expectSameRun(withIntro(LINK, { ...words, above: 'After agent-1 lost power' }))).toEqual(words)
+    const words = {
+      title: '<i>Tuesday</i> & 周二_',
+      headline: '/web 中断了 86 秒',
+      above: 'After agent-1 lost power',
+      note: '<b>50% & more</b> #3 🙂',
+    }
+    expect(await expectSameRun(withIntro(LINK, words))).toEqual(words)
   })
 
   it('are left out if they are empty, and never come last', () => {
