@@ -23,7 +23,7 @@ test('finds the worst step for a crash of the master, and compares it with anoth
   await page.getByRole('button', { name: 'What if it happened at another step?' }).click()
 
   const view = page.locator('[data-what-if=faultStep][aria-busy=false]')
-  const [conclusion, worst] = [view.getByRole('heading').first(), view.locator('[data-worst]')]
+  const [conclusion, worst] = [view.locator('[data-conclusion]'), view.locator('[data-worst]')]
   await expect(conclusion).toHaveText(/^Worst after step 5: \/nginx waits 30\d\ss$/, { timeout: 50_000 })
   await expect(view.locator('[data-cause]')).toContainText('accept was lost')
   await screen.look('the steps', [conclusion, view.locator('[data-value="12"]')])

@@ -19,7 +19,7 @@ import { useApp, useWords } from '#ui/widgets/context.ts'
 import { useWorkerAnswer } from '#ui/widgets/useWorkerAnswer.ts'
 import styles from './beforeAndNow.module.css'
 import { ExampleAnswer } from './ExampleAnswer.tsx'
-import { type Column, columnOf, columnsOf, differsIn } from './figures.ts'
+import { type Column, columnsOf, differsIn, outageColumn } from './figures.ts'
 import { outcomeOf } from './useTrials.ts'
 import { namedValueText } from './wording.ts'
 
@@ -113,11 +113,10 @@ export function BeforeAndNow({ now, subject }: BeforeAndNowProps): ReactNode {
   const prefix = subject && belongsTo(subject, target) ? '' : target.name + words.colon
   const all = columnsOf(words, plan, [before, after])
   const differing = all.filter((column) => differsIn(column, [before, after]))
-  // An outage that only one of them has says more than any other figure.
-  const isOneDown = before.service.downMs > 0 !== after.service.downMs > 0
+  const outage = outageColumn(words, plan, [before, after])
   // The replay of an upgrade has to show that it is faster as well as safer.
   const candidates = (differing.length > 0 ? differing : all).filter(({ id }) => !startsNewFirst || id !== 'peak')
-  const columns = isOneDown ? [columnOf(words, plan, 'down')] : candidates.slice(0, MAX_FIGURES)
+  const columns = outage ? [outage] : candidates.slice(0, MAX_FIGURES)
   const labelOf = (side: 'before' | 'now', value: SettingValue): string =>
     variant ? words.t(`side.${variant}.${side}`) : words.t(side, { value: namedValueText(words, setting, value) })
   return (

@@ -1,22 +1,21 @@
-/** What if for a crash during a launch: the conclusion, beside a row for each step. */
+/** What if for a crash during a launch: the conclusion, and a row for each step. */
 import { getOrAdd } from '#base/collections.ts'
 import type { StepsPlan } from '#features/whatIf/views/faultSteps.ts'
 import { type StepOutcome, stepOutcomeOf } from '#features/whatIf/views/stepOutcome.ts'
 import { FAULT_STEP, type StepRow } from '#features/whatIf/model/faultSteps.ts'
-import { closeWhatIf } from '#store/session/openWhatIf.ts'
 import { actionLabel } from '#ui/acting/actionLabel.ts'
-import { Button } from '#ui/widgets/Button.tsx'
-import { useApp, useWords } from '#ui/widgets/context.ts'
+import { useWords } from '#ui/widgets/context.ts'
 import { Unbroken } from '#ui/widgets/Unbroken.tsx'
+import { usePublishedConclusion } from '#ui/widgets/usePublishedConclusion.ts'
 import { useWorkerAnswer } from '#ui/widgets/useWorkerAnswer.ts'
 import { type ReactNode, useMemo } from 'react'
+import type { Arrange } from './Layout.tsx'
 import { StepRows } from './StepRows.tsx'
 import { conclusionOf } from './stepWording.ts'
 import styles from './whatIf.module.css'
 import { timeText } from './wording.ts'
 
-export function StepView({ plan, chooser }: Readonly<{ plan: StepsPlan; chooser: ReactNode }>): ReactNode {
-  const app = useApp()
+export function StepView({ plan, arrange }: Readonly<{ plan: StepsPlan; arrange: Arrange }>): ReactNode {
   const shared = useWords()
   const words = useWords('whatIf')
   const { t } = words
@@ -31,32 +30,28 @@ export function StepView({ plan, chooser }: Readonly<{ plan: StepsPlan; chooser:
   const outcomes = rows.filter(({ chunks }) => chunks).map(outcomeOf)
   const conclusion = asked.state === 'answered' ? conclusionOf(words, plan, outcomes) : null
   const status = asked.state === 'failed' ? t('row.failed', { reason: asked.why }) : t('row.running')
-  return (
-    <div className={styles.view} data-what-if={FAULT_STEP} aria-busy={asked.state === 'asking'}>
-      {chooser}
-      <div className={styles.setting} aria-live="polite">
-        <h2 data-trouble={conclusion?.steps[0] ? true : undefined}>
-          <Unbroken text={conclusion?.headline ?? status} />
-        </h2>
+  usePublishedConclusion(conclusion?.headline ?? null)
+  return arrange({
+    attributes: { 'data-what-if': FAULT_STEP, 'aria-busy': asked.state === 'asking' },
+    above: t('step.title', { action: actionLabel(words, fault.action) }),
+    headline: conclusion?.headline ?? status,
+    about: (
+      <div className={styles.about}>
         <p data-cause>
           <Unbroken text={conclusion?.cause ?? ''} />
         </p>
-        <p className={styles.about}>
+        <p>
           {t(plan.isRestartAssumed ? 'step.assumedRepair' : 'step.repair', {
             action: actionLabel(words, restart),
             time: timeText(words, restart.atMs - fault.atMs),
           })}
         </p>
       </div>
-      <div className={styles.buttons}>
-        <Button onClick={() => closeWhatIf(app)}>{t('done')}</Button>
-      </div>
-      <div className={styles.results} data-drawing>
-        <header>
-          <h2>{t('step.title', { action: actionLabel(words, fault.action) })}</h2>
-        </header>
-        {rows.length > 0 ? <StepRows {...{ plan, rows, outcomes }} worstSteps={conclusion?.steps ?? []} /> : null}
-      </div>
-    </div>
-  )
+    ),
+    name: t('step.option'),
+    input: null,
+    watch: null,
+    request: null,
+    rows: rows.length > 0 ? <StepRows {...{ plan, rows, outcomes }} worstSteps={conclusion?.steps ?? []} /> : null,
+  })
 }

@@ -3,6 +3,7 @@ import { submitApp } from '#content/appActions.ts'
 import { PLAYGROUND } from '#content/scenarios/playground.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { runWhatIf } from '#features/whatIf/analysis/runTrial.ts'
+import { headlineOf } from '#store/links/headline.ts'
 import { linkViewOf, parseSelection } from '#store/links/linkView.ts'
 import { openScenarioInput } from '#store/links/opening.ts'
 import { currentBranch, makeSession } from '#store/session/session.ts'
@@ -34,6 +35,7 @@ const view = () => document.querySelector('[data-what-if]')
 const values = () => [...document.querySelectorAll('[data-value]')].map((row) => row.dataset.value)
 const sliderRow = () => document.querySelector('tr[data-chosen]')
 const ownRow = () => document.querySelector('[data-tag=own]').closest('tr')
+const conclusion = () => document.querySelector('[data-conclusion]').textContent.replaceAll('\u00a0', ' ')
 const field = () => screen.getByRole('spinbutton', { name: 'Value' })
 
 /** Opens the view at 30 s. The worker answers when the test tells it to. */
@@ -88,6 +90,19 @@ it('keeps the last picture, aborts a stale trial, and reuses a known value', { t
   expect(branch().document).toEqual({ ...PLAYGROUND, ...DEAD_HOST })
 })
 
+it('states its conclusion, which is also the headline of a link', { tags: 'long' }, async () => {
+  const { app, answerAll } = await open('what-if:missedPings')
+  const headline = () => headlineOf(app.store.getState())?.headline.replaceAll('\u00a0', ' ')
+  expect([conclusion(), headline()]).toEqual(['Simulating…', undefined])
+  await answerAll()
+  expect(conclusion()).toBe('With 5 missed pings, /web is down for 86 s; with 2 pings, it is down for 41 s')
+  fill(field(), '17')
+  expect([conclusion(), headline()]).toEqual([expect.stringMatching(/^With 5 missed/), undefined])
+  await answerAll()
+  expect(conclusion()).toBe('With 17 missed pings, /web is down for 266 s instead of 86 s')
+  expect(headline()).toBe(conclusion())
+})
+
 it('gives the reason for an invalid value, and waits longer for a large one', { tags: 'long' }, async () => {
   const { answerAll } = await open('what-if:missedPings')
   for (const text of ['0', '1.5', '']) {
@@ -138,7 +153,8 @@ it(
     })
     await answerAll()
     expect(screen.getByRole('status').textContent).toBe('No difference for /web from 10 s to 350 s.')
-    expect(screen.getByRole('heading', { name: 'This setting needs a dead or cut-off host' })).toBeTruthy()
+    expect(view().textContent).toContain('This setting needs a dead or cut-off host.')
+    expect(conclusion()).toBe('With every value shown, /web is never down')
     expect(screen.getByRole('link').textContent).toMatch(/^Example/)
     expect(
       screen

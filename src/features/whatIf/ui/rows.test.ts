@@ -9,6 +9,7 @@ import { SETTING_IDS } from '#model/settings/ids.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { expect, it } from 'vitest'
 import { atResult, CASES } from './cases.fixture.ts'
+import { conclusionText } from './conclusion.ts'
 import { columnsOf } from './figures.ts'
 import { branchNameOf, noteText, valueText } from './wording.ts'
 import { HAS_DEFAULT_SEEDS, seeds } from '#verification/truth/seeds.fixture.ts'
@@ -68,6 +69,8 @@ it(
         const value = valueText(words, setting, values[index]) + (row === own ? ' (this run)' : '')
         lines.push([value, ...cells, ...notes, ...(row.isUnderWay ? ['under way'] : [])].join(' | '))
       }
+      for (const value of values)
+        lines.push(`> ${conclusionText(words, plan, value, (of) => rows[values.indexOf(of)])}`)
       await expectOwnRowToMatchResult(user)
       user.app.store.setState({ speed: 1 })
       const watched = values.filter((value) => value !== place.value)[1]
