@@ -6,7 +6,9 @@ import { useApp, useWords } from '../widgets/context.ts'
 import { useListener } from '../widgets/useListener.ts'
 import styles from './drop.module.css'
 
-function isField(target: EventTarget | null): boolean {
+/** The JSON editor may have removed the target by now. That it has handled the event shows in `defaultPrevented`. */
+function isForField({ target, defaultPrevented }: Event): boolean {
+  if (defaultPrevented) return true
   return target instanceof Element && target.closest('input, textarea, select, [contenteditable], .cm-editor') !== null
 }
 
@@ -21,12 +23,12 @@ export function DropOverlay(): ReactNode {
   }
   const onData = (event: Event, data: DataTransfer | null): void => {
     setDragging(false)
-    if (isField(event.target) || !data) return
+    if (isForField(event) || !data) return
     event.preventDefault()
     void importData(readDroppedData(data))
   }
   useListener(document, 'dragover', (event) => {
-    if (isField(event.target)) return
+    if (isForField(event)) return
     event.preventDefault()
     setDragging(true)
   })
