@@ -32,25 +32,20 @@ export function withoutStatusFields(app: JsonDocument): JsonDocument {
 }
 
 /**
- * Apps of a group and its subgroups, with full ids. An app inherits the dependencies of its groups. Source:
- * GroupNormalization.scala; Group.scala, dependencyGraph.
+ * Apps of a group and its subgroups, with full ids. A group's dependencies stay on the group: an app that got them too
+ * would be a new version. Source: GroupConversion.scala.
  */
-export function appsInGroup(
-  group: JsonDocument,
-  base = '/',
-  inherited: readonly string[] = [],
-): readonly JsonDocument[] {
+export function appsInGroup(group: JsonDocument, base = '/'): readonly JsonDocument[] {
   const id = canonicalPath(typeof group['id'] === 'string' ? group['id'] : '', base)
-  const groupDependencies = [...inherited, ...asTexts(group['dependencies']).map((path) => canonicalPath(path, id))]
   const own = asObjects(group['apps']).map((app) => {
-    const dependencies = [...groupDependencies, ...asTexts(app['dependencies']).map((path) => canonicalPath(path, id))]
+    const dependencies = asTexts(app['dependencies']).map((path) => canonicalPath(path, id))
     return {
       ...app,
       ...(typeof app['id'] === 'string' ? { id: canonicalPath(app['id'], id) } : {}),
       ...(dependencies.length === 0 ? {} : { dependencies }),
     }
   })
-  return [...own, ...asObjects(group['groups']).flatMap((inner) => appsInGroup(inner, id, groupDependencies))]
+  return [...own, ...asObjects(group['groups']).flatMap((inner) => appsInGroup(inner, id))]
 }
 
 /** The pod in a pod definition or in the `spec` of a pod status. Documents with `apiVersion` are not pod statuses. */

@@ -46,6 +46,7 @@ export type NoteKey =
   | 'unusedFlags'
   | 'infoUnmatched'
   | 'keysKept'
+  | 'groupDependencies'
   | 'attributeRepeated'
 
 export interface Note {

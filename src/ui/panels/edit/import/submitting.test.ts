@@ -86,3 +86,17 @@ it('opens a refused app of a list with the digits of its file', async () => {
   expect(refused?.problems.map(({ advice }) => advice?.params['value'])).toEqual(['"3.10"', '"0755"'])
   expect(refused?.text).toMatch(/"PYTHON": 3\.10,\s+"UMASK": "0755"/)
 })
+
+it('does not copy the dependencies of a group into its apps when the group is imported again', async () => {
+  const groups = [
+    { id: 'back', apps: [app('db')] },
+    { id: 'front', dependencies: ['/shop/back'], apps: [app('ui')] },
+  ]
+  const group = { id: '/shop', groups }
+  const b0 = marathonRun([{ atMs: 5000, do: 'submitGroup', framework: 'marathon', group }])
+  const { files } = await readPasted('shop.json', JSON.stringify(group))
+  const notes = new Notes()
+  const { accepted } = prepareSubmissions({ branches: { b0 }, current: 'b0', cursor: b0 }, 'marathon', files, notes)
+  expect(accepted.map(({ request }) => request.app)).toEqual([app('/shop/back/db'), app('/shop/front/ui')])
+  expect(notes.all()).toEqual([{ key: 'groupDependencies', params: { count: 1, names: '/shop/front' } }])
+})

@@ -3,12 +3,14 @@
  * those that Marathon would accept and those that it would refuse; `submitAll` then adds the accepted ones to the run.
  * A file's `found` is its parsed content, and `framework` is the id of the Marathon.
  */
+import { asList } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
 import { decideForce } from '#narration/cluster/force.ts'
 import { appsInGroup } from '#model/import/apps.ts'
 import type { ReadFile } from '#model/import/files.ts'
 import { lastVersions, submitsOf, type Submit, withCapacityForDeployments } from '#model/import/submits.ts'
 import { processNameOf } from '#model/bcs/keyCase.ts'
+import { listGroupDefinitions } from '#model/import/members.ts'
 import { Notes } from '#model/import/note.ts'
 import { processesIn } from '#model/import/processes.ts'
 import { validateAppsText, withWrittenValues } from '#model/import/validateApps.ts'
@@ -72,7 +74,7 @@ export function prepareSubmissions(
   const outcomes = sources.flatMap(({ file, submits }) =>
     file.found.kind === 'notJson'
       ? refusalOfBrokenJson(file, cluster)
-      : submits.filter((submit) => latest.has(submit)).flatMap((submit) => outcomesOf(file, submit, cluster)),
+      : submits.filter((submit) => latest.has(submit)).flatMap((submit) => outcomesOf(file, submit, cluster, notes)),
   )
   const accepted = outcomes.filter((outcome) => 'request' in outcome)
   for (const { ids, request } of accepted) {
@@ -116,8 +118,8 @@ function unknownFile({ name, found }: ReadFile): UnknownFile {
   return { name, what: found.kind === 'run' ? 'run' : 'unknown' }
 }
 
-function outcomesOf(file: ImportedFile, submit: Submit, cluster: ClusterView): readonly Outcome[] {
-  if (submit.do === 'submitGroup') return groupOutcomes(file, submit.group, cluster)
+function outcomesOf(file: ImportedFile, submit: Submit, cluster: ClusterView, notes: Notes): readonly Outcome[] {
+  if (submit.do === 'submitGroup') return groupOutcomes(file, submit.group, cluster, notes)
   if (submit.do === 'request') return [podOutcome(file, submit.body, cluster)]
   return [appOutcome(file, submit.app, file.found.kind === 'apps' && file.found.single, cluster)]
 }
@@ -178,7 +180,12 @@ function hasMembers(group: JsonDocument, cluster: ClusterView): boolean {
  * on its own, because replacing a group deletes the members that the document omits.
  * The group's pods are ignored here, because `podOutcome` handles them.
  */
-function groupOutcomes(file: ImportedFile, group: JsonDocument, cluster: ClusterView): readonly Outcome[] {
+function groupOutcomes(
+  file: ImportedFile,
+  group: JsonDocument,
+  cluster: ClusterView,
+  notes: Notes,
+): readonly Outcome[] {
   const isWholeFile = file.found.kind === 'group' && idOf(file.found.group) === idOf(group)
   const text = isWholeFile ? file.text : toIndentedJson({ apps: [], ...group })
   const { apps: verdicts, problems } = validateAppsText(text, cluster, file.writtenText)
@@ -187,6 +194,8 @@ function groupOutcomes(file: ImportedFile, group: JsonDocument, cluster: Cluster
   const apps = appsInGroup(group)
   if (notCreatable.length === 0 && !hasMembers(group, cluster))
     return [{ ids: apps.map(idOf), request: { do: 'submitGroup', group }, isUpdate: false }]
+  for (const { kind, id, document } of listGroupDefinitions(group, ''))
+    if (kind === 'group' && asList(document['dependencies']).length > 0) notes.add('groupDependencies', id)
   const refused: RefusedApp[] = []
   for (const verdict of notCreatable) {
     const id = canonicalPath(verdict.id)
