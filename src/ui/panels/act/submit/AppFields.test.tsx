@@ -2,7 +2,7 @@
 import { screen } from '@testing-library/react'
 import { useEffect, useState } from 'react'
 import { expect, it } from 'vitest'
-import { fill, renderInApp } from '../../../render.fixture.tsx'
+import { descriptionOf, fill, renderInApp } from '../../../render.fixture.tsx'
 import { AppFields } from './AppFields.tsx'
 import { SECTIONS } from './appForm.ts'
 
@@ -129,4 +129,27 @@ it('gives a health check its port back when the port is typed again', async () =
   const field = screen.getByLabelText(/^Ports/)
   await form.user.type(field, '{Backspace}{Backspace}81', { initialSelectionStart: 2, initialSelectionEnd: 2 })
   expect(form.doc).toEqual({ ports: [81, 443], healthChecks: [{ portIndex: 0 }] })
+})
+
+it.each([
+  ['bridge', (portMappings) => ({ networks: [{ mode: 'container/bridge' }], container: { portMappings } })],
+  ['container', (portMappings) => ({ networks: [{ mode: 'container' }], container: { portMappings } })],
+  ['older bridge', (portMappings) => ({ container: { docker: { network: 'BRIDGE', portMappings } } })],
+])('shows and edits a fixed host port with %s networking', async (_, appWith) => {
+  const form = await formOf(appWith([{ containerPort: 80, hostPort: 31500 }]))
+  const hostPorts = screen.getByLabelText(/^Host ports/)
+  expect(hostPorts.value).toBe('31500')
+  await form.user.clear(hostPorts)
+  await form.user.type(hostPorts, '31501')
+  expect(form.doc).toEqual(appWith([{ containerPort: 80, hostPort: 31501 }]))
+})
+
+it('shows the next health check after the first is removed', async () => {
+  const form = await formOf({ healthChecks: [{ protocol: 'HTTP' }, { protocol: 'TCP' }] })
+  const protocol = screen.getByLabelText('Protocol')
+  expect(descriptionOf(protocol)).toContain('the first of 2 checks')
+  fill(protocol, '')
+  expect([protocol.value, form.doc.healthChecks]).toEqual(['TCP', [{ protocol: 'TCP' }]])
+  fill(protocol, '')
+  expect([protocol.value, form.doc.healthChecks]).toEqual(['', undefined])
 })

@@ -1,4 +1,5 @@
 /** The fields of an app's form, in sections, each with Marathon's original error message. */
+import { asList } from '#base/json.ts'
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
@@ -24,6 +25,7 @@ const WHOLE_NUMBERS = new Set(['gpus', 'instances', 'interval', 'timeout', 'grac
 /** Returns the key of the hint about a refused field's expected value, which is shown before Marathon's message. */
 function adviceKey({ id, kind }: AppFormField) {
   if (id === 'id' || id === 'cpus' || id === 'ports' || id === 'constraints' || id === 'path') return id
+  if (id === 'hostPorts') return 'ports'
   if (id === 'minHealth' || id === 'maxOver') return 'part' // A fraction from 0 to 1.
   if (WHOLE_NUMBERS.has(id)) return 'whole'
   return kind === 'number' ? 'number' : 'other'
@@ -48,9 +50,12 @@ function useFieldText(field: AppFormField, { doc, isUpdate, onChange }: AppField
       const written = isPorts ? withGapsAtCaret(value, text, caretInFocusedField() ?? text.length) : text
       const write = (app: AppJson): AppJson => field.write(restored(app), written, isUpdate, value)
       const after = write(doc)
-      setTyped({ text, normalized: field.read(after) })
+      const normalized = field.read(after)
+      // After "none", the form shows the next health check, if there is one. Later choices are about that check.
+      const showsNextCheck = field.id === 'protocol' && text === '' && normalized !== ''
+      setTyped(showsNextCheck ? null : { text, normalized })
       const removes = text === '' || field.id === 'protocol' || (isPorts && written === text && hasGap(text))
-      setRemoval(removes ? { before: restored(doc), after: JSON.stringify(after) } : null)
+      setRemoval(removes && !showsNextCheck ? { before: restored(doc), after: JSON.stringify(after) } : null)
       onChange(write)
     },
   }
@@ -61,10 +66,11 @@ function FormField({ field, ...form }: AppFieldsProps & { readonly field: AppFor
   const words = useWords('submit')
   const { t, maybe } = words
   const errors = (form.errors.get(id) ?? []).map((text) => t('marathonSays', { error: explainErrorKeys(words, text) }))
+  const checkCount = id === 'protocol' ? asList(form.doc['healthChecks']).length : 0
   const control = {
     label: maybe(`submit.${id}`, {}, id),
     ...useFieldText(field, form),
-    hint: maybe(`submit.hint.${id}`, {}, ''),
+    hint: checkCount > 1 ? t('firstCheck', { total: checkCount }) : maybe(`submit.hint.${id}`, {}, ''),
     errors: errors.length > 0 ? [t(adviceKey(field)), ...errors] : [],
     size: kind === 'lines' || kind === 'script' || WIDE_FIELDS.has(id) ? ('wide' as const) : undefined,
   }

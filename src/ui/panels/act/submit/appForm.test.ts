@@ -126,10 +126,12 @@ it('edits the port mappings of an app with bridge networking', () => {
     ...bridged,
     container: { portMappings: [{ name: 'http', containerPort: 80, hostPort: 0 }] },
   })
-  const required = field('ports').write(field('requirePorts').write(edited, 'true'), '80, 443')
-  const hostPorts = (app) => app.container.portMappings.map(({ hostPort }) => hostPort)
-  expect([field('ports').read(required), hostPorts(required)]).toEqual(['80, 443', [80, 443]])
-  expect(hostPorts(field('requirePorts').write(required, 'false'))).toEqual([0, 0])
+  const fixed = field('ports').write(field('hostPorts').write(edited, '31500'), '80, 443')
+  expect([field('ports').read(fixed), field('hostPorts').read(fixed)]).toEqual(['80, 443', '31500, 0'])
+  expect(field('hostPorts').write(edited, ', 31501').container.portMappings).toEqual([
+    { name: 'http', containerPort: 80 },
+    { containerPort: 0, hostPort: 31501 },
+  ])
 })
 
 it.each([

@@ -18,7 +18,7 @@ import { defaultUpgrade } from '#model/marathon/normalise.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 import { greatest } from 'd3'
 import type { Path } from '../../edit/editor/replaceAt.ts'
-import { bridgePortsOf, containerKeys, withBridgePorts } from './bridgePorts.ts'
+import { containerKeys, mapsPorts, readHostPorts, writeHostPorts } from './bridgePorts.ts'
 import { parseNumber, textOf, withValue } from './fieldValues.ts'
 import { readPorts, writePorts } from './portList.ts'
 
@@ -118,11 +118,18 @@ const REQUIRE_PORTS: AppFormField = {
   choices: ['false', 'true'],
   // `false`, the default, reads as empty, so that its section stays collapsed. The menu then shows its first choice.
   read: (doc) => (doc['requirePorts'] === true ? 'true' : ''),
-  write: (doc, text) => {
-    const changed = withValue(doc, ['requirePorts'], text === 'true')
-    const ports = bridgePortsOf(doc)?.map((port, from) => ({ port, from }))
-    return ports ? withBridgePorts(changed, ports, text === 'true' ? 'same' : 'any') : changed
-  },
+  write: (doc, text) => withValue(doc, ['requirePorts'], text === 'true'),
+  // Marathon ignores it outside host networking.
+  isUnused: mapsPorts,
+}
+
+const HOST_PORTS: AppFormField = {
+  id: 'hostPorts',
+  paths: ['/container/portMappings/hostPort'],
+  kind: 'line',
+  read: readHostPorts,
+  write: writeHostPorts,
+  isUnused: (doc) => !mapsPorts(doc),
 }
 
 const ACCEPTED_ROLES: AppFormField = {
@@ -297,7 +304,7 @@ export interface Section {
 export const SECTIONS: readonly Section[] = [
   { id: 'basics', fields: [textField('id'), { ...textField('cmd'), kind: 'script' }, ARGS, IMAGE] },
   { id: 'resources', fields: (['cpus', 'mem', 'disk', 'gpus', 'instances'] as const).map(resourceField) },
-  { id: 'network', fields: [PORTS, REQUIRE_PORTS, textField('role'), ACCEPTED_ROLES, CONSTRAINTS] },
+  { id: 'network', fields: [PORTS, REQUIRE_PORTS, HOST_PORTS, textField('role'), ACCEPTED_ROLES, CONSTRAINTS] },
   {
     id: 'behavior',
     fields: [

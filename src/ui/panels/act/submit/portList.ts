@@ -61,8 +61,7 @@ function withPorts(doc: Fields, ports: readonly EditedPort[], isUpdate?: boolean
       ['ports'],
       ports.map(({ port }) => port),
     )
-  if (bridgePortsOf(doc) && !doc['portDefinitions'])
-    return withBridgePorts(doc, ports, doc['requirePorts'] ? 'same' : 'unchanged')
+  if (bridgePortsOf(doc) && !doc['portDefinitions']) return withBridgePorts(doc, ports)
   const old = asList(doc['portDefinitions'])
   const definitions = ports.map(({ port, from }) => ({ ...(asObject(old[from]) ?? { protocol: 'tcp' }), port }))
   // Without the key an app gets one port, so an update needs the empty list to remove its ports.
