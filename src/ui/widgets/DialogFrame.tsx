@@ -29,6 +29,12 @@ const INITIAL_FOCUS_SELECTORS = [
   'button, a[href], summary',
 ] as const
 
+/** Typing then replaces a proposed number instead of adding digits to it. */
+function selectNumberOnFocus(element: HTMLElement): void {
+  if (element instanceof HTMLInputElement && element.matches('[type=number], [inputmode=decimal], [inputmode=numeric]'))
+    element.addEventListener('focus', () => element.select(), { once: true })
+}
+
 /** The dialogs that act on the cluster. They repeat the text of a lesson's exercise (`task`). */
 const ACTION_DIALOGS: ReadonlySet<string | undefined> = new Set(['submit', 'newApp', 'scale', 'operate'])
 
@@ -58,7 +64,9 @@ export function DialogFrame({ title, size = 'medium', isStack, children, actions
   const finalFocus = useFocusAfterDialog()
   const initialFocus = (): HTMLElement | true => {
     const found = INITIAL_FOCUS_SELECTORS.map((selector) => body.current?.querySelector<HTMLElement>(selector))
-    return found.find((element) => element) ?? true // `true` leaves the choice to Base UI.
+    const first = found.find((element) => element)
+    if (first) selectNumberOnFocus(first)
+    return first ?? true // `true` leaves the choice to Base UI.
   }
   return (
     <Dialog.Root open onOpenChange={(open) => (open ? undefined : closeDialog(panels))}>
