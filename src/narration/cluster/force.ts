@@ -3,9 +3,10 @@
  * requests for them. A forced request cancels that deployment, and Marathon never resumes it. So a request is forced
  * only if that leaves no work unfinished.
  */
-import { type Fields, fieldOf } from '#base/json.ts'
+import { type Fields, fieldOf, memberAt } from '#base/json.ts'
 import { emptyClusterOf, mergeAppUpdate, replaceApp } from '#model/marathon/answer.ts'
 import { appIdOfAction, definitionOfAction, withForce } from '#model/marathon/appRequest.ts'
+import { canonicalPath, isBelow } from '#model/marathon/ids.ts'
 import { parsePod, parseRunSpec } from '#model/marathon/pod.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
 import { isConfigChange } from '#model/marathon/update.ts'
@@ -60,7 +61,7 @@ export function decideForce<T extends Request>(
     const others = unfinished.filter((other) => sharesDeployment(target.app, other))
     const isTakenOver = (other: AppSnapshot) => batch.some((one) => isSameApp(one.app, other) && finishes(moment, one))
     if (!others.every(isTakenOver)) return 'group'
-    const isUpgrading = isReplacingInstances(moment, target.app) || inFlight.some(mayUpgrade)
+    const isUpgrading = isReplacingInstances(moment, target.app) || inFlight.some((one) => mayUpgrade(one, target.app))
     return isUpgrading && target.effect !== 'replace' ? 'upgrade' : null
   }
   const overriding = batch.filter((target) => target.effect !== 'none' && abandonedBy(target) === null)
@@ -86,8 +87,13 @@ const LOCKABLE: ReadonlySet<string> = new Set(['updateApp', 'scaleApp', 'restart
 
 const isRawChange = (request: Request): boolean => request.do === 'request' && fieldOf(request, 'method') !== 'POST'
 
-const mayUpgrade = (request: Request): boolean =>
-  isRawChange(request) || ['updateApp', 'restartApp', 'submitGroup'].includes(request.do)
+function mayUpgrade(request: Request, { point }: AppSnapshot): boolean {
+  if (request.do === 'submitGroup')
+    return isBelow(point.id, canonicalPath(String(memberAt(request, ['group', 'id']) ?? '/')))
+  if (!isRawChange(request) && request.do !== 'updateApp' && request.do !== 'restartApp') return false
+  // A raw request whose app is unknown may be about any app.
+  return (appIdOfAction(request) ?? point.id) === point.id
+}
 
 /** Null unless the request is about an app that a deployment has locked, or is about to. */
 function lockedTargetOf(moment: TraceMoment, request: Request, inFlight: readonly Request[]): Target | null {
