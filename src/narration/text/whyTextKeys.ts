@@ -30,6 +30,7 @@ function variantsOf(why: Why, facts: WhyFacts): readonly (string | undefined)[] 
     case 'UnfulfilledRole': // `needed` lists the roles that the app accepts.
       return [subcase, facts.port && 'port', facts.needed === '*' ? 'plain' : undefined]
     case 'UnfulfilledConstraint': // `needed` lists the constraints, separated by commas.
+      if (facts.needed === 'hostname:UNIQUE') return [subcase, 'onePerHost']
       return facts.needed?.includes(', ') ? [subcase, 'several'] : [subcase]
     case 'InsufficientPorts':
       return [facts.portHolder && 'held', subcase]

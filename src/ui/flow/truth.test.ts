@@ -136,7 +136,7 @@ function expectTrueReason({ launches }, { hostname, resources, slaveId }, declin
   if (unit) expect(Number(amount.replace(',', '')), message).toBeCloseTo(missing, 0.9)
   else if (reason === 'only one per host')
     expect([name, placed.some((task) => task.slaveId === slaveId)], message).toEqual(['/web', true])
-  else if (reason === 'blocked by rack:UNIQUE')
+  else if (reason === 'only one per rack')
     expect([name, placed.some(({ host }) => host[0] === hostname[0])], message).toEqual(['/spread', true])
   else if (reason !== 'launch delayed') expect([name, hostname], message).toEqual(['/api', 'agent-2'])
 }
@@ -361,7 +361,7 @@ describe.each(seeds(4, { nightly: 40 }))('the rows of an interrupted launch of s
   it.each(steps)('agree with the trace after a fault at step %i', (step) => {
     const run = read(interruptedRun(seed, step))
     const lines = run.rowsOf('decline').flatMap((row) => row.lines)
-    for (const reason of [/wide, .* CPUs short/, /deep, .*B.* short/, /spread, blocked by rack/])
+    for (const reason of [/wide, .* CPUs short/, /deep, .*B.* short/, /spread, only one per rack/])
       expect(lines).toContainEqual(expect.stringMatching(reason))
     expectTrueDeclines(run)
     expectTrueBoxes(run)

@@ -105,7 +105,7 @@ function declineText(words: MomentWords, reason: DeclineReason | null, isShort: 
     const { isOldVersion: _isOldVersion, ...misfit } = reason
     return isShort ? t('verdict.oldVersion.short') : t('verdict.oldVersion', { why: declineText(words, misfit, false) })
   }
-  if (reason.needed === 'hostname:UNIQUE') return t(isShort ? 'verdict.hasOne.short' : 'verdict.hasOne')
+  if (isShort && reason.needed === 'hostname:UNIQUE') return t('verdict.hasOne.short')
   if (isShort && reason.reason === 'UnfulfilledConstraint') return t('verdict.constraint')
   return misfitText(words, reason) || t('verdict.declined')
 }

@@ -146,7 +146,6 @@ export default {
   'verdict.volume': '它的卷在这里',
   'verdict.onePerHost': '放得下，每台主机一个',
   'verdict.onePerHost.short': '每台一个',
-  'verdict.hasOne': '每台主机只能一个',
   'verdict.hasOne.short': '已有一个',
   'verdict.spread': '放得下，按 {field} 分散',
   'verdict.spread.short': '分散放置',

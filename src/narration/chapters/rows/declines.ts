@@ -18,6 +18,7 @@ import { type DeclineReason, declineReasonFinder } from '../../refusals/declineR
 import { filterDurations, filterRoles } from '#facts/history/filters.ts'
 import { runIndex } from '#facts/records/runIndex.ts'
 import { filterRoleSentence, filterSentence } from '../../text/filterText.ts'
+import { spreadRuleText } from '../../text/misfitText.ts'
 import { nonEmptyTexts } from '../../text/phrases.ts'
 import { demandAt, type OfferRound } from '../scan/offers.ts'
 import { type RowContext, type RowTexts, rowTexts } from './rowTexts.ts'
@@ -143,6 +144,8 @@ function describeReasons(context: RowContext, reasons: readonly (DeclineReason |
 function misfitText({ phrases }: RowContext, name: string, misfits: readonly Misfit[]): string {
   const { reason: unmetNeed, needed } = misfits[0] as Misfit
   const resource = insufficientResource(unmetNeed)
+  const rule = misfits.every((one) => one.needed === needed) ? spreadRuleText(phrases.words, needed) : null
+  if (rule) return name + phrases.words.colon + rule
   if (resource === undefined) return phrases.tOrEmpty(`no.${unmetNeed}`, { name })
   const largestOffer = misfits.reduce((largest, { offered }) => Math.max(largest, Number(offered ?? 0)), 0)
   const params = { name, count: misfits.length, needed: phrases.amount(resource, Number(needed)) }

@@ -7,6 +7,7 @@ import { simulate } from '#sim/simulate.ts'
 import { range } from 'd3'
 import { expect, it } from 'vitest'
 import { cardsScene, fitCards } from './cards.ts'
+import { stripScene } from './strip.ts'
 import { clusterModel } from './model.ts'
 import { tilesScene } from './tiles.ts'
 
@@ -93,7 +94,7 @@ it('keeps the size of four cards through a launch, a fault and a selection', () 
 // Three agents lack CPUs and break the constraint. The caption blames CPUs only if more of them would help somewhere.
 it.each([
   ['InsufficientCpus', '4 CPUs short', [{ id: 'small', resources: 'cpus:1;mem:8192;disk:1000;ports:[31000-32000]' }]],
-  ['UnfulfilledConstraint', 'hostname:UNIQUE', []],
+  ['UnfulfilledConstraint', 'one per host', []],
 ])('names the caption’s cause on the agents and in the declines: %s', (reason, note, others) => {
   const run = runOf([{ id: 'agent', count: 4 }, ...others], ONE_PER_HOST, POWER_OFF)
   expect(textsOf(sceneAt(run, 130_000)).filter((text) => text.includes(note))).toHaveLength(3)
@@ -184,4 +185,28 @@ it('gives a third resource its own line in a tall card', () => {
   const { labels } = sceneOf([{ id: 'a' }], { disk: 900 }, 316)
   const [mem, disk] = ['mem', 'disk'].map((name) => labels.find(({ key }) => key === `agent a ${name}`))
   expect([disk.x - mem.x, disk.y - mem.y]).toEqual([0, 17])
+})
+
+it.each([cardsScene, stripScene])('%o outlines the memory that does not fit', (layout) => {
+  const run = runOf([{ id: 'agent' }], { cpus: 1, mem: 6144, instances: 2 })
+  const { boxes } = sceneAt(run, 20_000, { layout })
+  const [request, ...others] = boxes.filter(({ variant }) => variant === 'request')
+  const inSameBar = (variant) => boxes.find((box) => box.variant === variant && Math.abs(box.y - request.y) < 2)
+  const track = inSameBar('track')
+  expect(others).toEqual([])
+  expect(request.x + request.width).toBeCloseTo(track.x + track.width)
+  expect(request.width / track.width).toBeCloseTo(0.75, 1)
+  expect(inSameBar('solid').width / track.width).toBeCloseTo(0.75, 1)
+})
+
+it.each([
+  [['hostname', 'UNIQUE'], 'Already runs /web (only one per host)'],
+  [['hostname', 'MAX_PER', '2'], 'Already runs /web (only 2 per host)'],
+  [['rack', 'UNIQUE'], '/web already runs in rack a (only one per rack)'],
+  [['rack', 'GROUP_BY', '2'], '/web: must be spread by rack'],
+  [['row', 'UNIQUE'], 'Has no row, which /web’s constraint needs'],
+  [['rack', 'IS', 'b'], 'Does not meet /web’s constraint rack:IS:b'],
+])('says why %j rules an agent out', (constraint, text) => {
+  const run = runOf([{ id: 'agent', attributes: { rack: 'a' } }], { instances: 4, constraints: [constraint] })
+  expect(textsOf(sceneAt(run, 20_000, { width: 600 }))).toContain(text)
 })

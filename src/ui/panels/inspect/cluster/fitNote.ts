@@ -3,12 +3,21 @@
  * each agent (`candidates`), and the agents that are under its framework's decline filter (`filtered`).
  */
 import type { AgentView } from '#narration/cluster/agents.ts'
-import { fixedPortsOf, misfitText, missingAmountText } from '#narration/text/misfitText.ts'
+import {
+  fixedPortsOf,
+  isHostField,
+  misfitText,
+  missingAmountText,
+  parseSpreadRule,
+} from '#narration/text/misfitText.ts'
+import { sitesOfAgents } from '#facts/why/agentSnapshots.ts'
 import { mainMisfit } from '#facts/why/mainMisfit.ts'
 import type { AgentCapacity, Misfit } from '#model/explanation.ts'
+import { fieldAttribute, type Site } from '#model/marathon/constraints.ts'
+import { insufficientResource, type ScalarName } from '#model/shortages.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { type ClusterWords, ownerName } from './clusterText.ts'
-import type { Fit } from './model.ts'
+import type { ClusterModel, Fit } from './model.ts'
 import type { Label } from './scene.ts'
 
 /** `text` is the full form, for the card's tooltip and the open card. */
@@ -27,7 +36,7 @@ export function declineNote({ t }: ClusterWords, frameworkId: string, isRest = f
 }
 
 /** Says whether the waiting instance fits on this agent. */
-export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView): Note | null {
+export function fitNote(words: ClusterWords, { fit, moment }: ClusterModel, agent: AgentView): Note | null {
   const candidate = fit?.candidates.find((capacity) => capacity.agent === agent.id)
   if (!fit || !candidate || agent.status !== 'active' || !needsFitNotes(fit)) return null
   const { owner } = fit
@@ -38,10 +47,52 @@ export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView):
       ...declineNote(words, owner.framework, fit.accepted?.includes(agent.id)),
       text: words.t('fit.filtered', { name: ownerName(owner) }),
     }
-  return { ...fitTexts(words, fit, candidate, agent), isMinor }
+  const main = candidate.standing === 'active' ? mainMisfit(candidate.misfits, fit) : undefined
+  const [site] = main?.reason === 'UnfulfilledConstraint' ? sitesOfAgents(moment, [agent.id]) : []
+  const spread = main && site && spreadNote(words, ownerName(owner), main, site)
+  return { ...(spread ?? fitTexts(words, fit, candidate, agent)), isMinor }
 }
 
 export const appFitsNowhere = (fit: Fit | null): boolean => Boolean(fit?.owner.app && !fit.candidates.some(hasRoom))
+
+export interface Shortage {
+  readonly measure: ScalarName
+  /** What one instance needs. */
+  readonly needed: number
+}
+
+/** The resources that an agent lacks for an app that fits nowhere, beginning with the one that its note names. */
+export function shortagesOn(fit: Fit | null, agent: AgentView): readonly Shortage[] {
+  const candidate = fit?.candidates.find((capacity) => capacity.agent === agent.id)
+  if (!fit || candidate?.standing !== 'active' || agent.status !== 'active' || !appFitsNowhere(fit)) return []
+  const main = mainMisfit(candidate.misfits, fit)
+  // More resources would not help on an agent that is ruled out for another reason.
+  if (!main || !insufficientResource(main.reason)) return []
+  const shortages: Shortage[] = []
+  for (const { reason, needed, offered } of new Set([main, ...candidate.misfits])) {
+    const measure = insufficientResource(reason)
+    if (measure && Number(needed) > Number(offered)) shortages.push({ measure, needed: Number(needed) })
+  }
+  return shortages
+}
+
+/** For a constraint that spreads the instances: the agent is suitable, but it or its rack has enough of them. */
+function spreadNote(words: ClusterWords, name: string, misfit: Misfit, site: Site): Note | null {
+  const { t } = words
+  const parsed = parseSpreadRule(misfit.needed)
+  if (!parsed) return null
+  const { field, limit } = parsed
+  const noteOf = (text: string, ...shorter: string[]): Note => ({
+    text,
+    short: [text, ...shorter, t('brief.ruledOut')],
+  })
+  const value = fieldAttribute(field, site)?.value
+  if (value === undefined) return noteOf(t('fit.noAttribute', { name, field }), t('brief.noAttribute', { field }))
+  const rule = misfitText(words, misfit)
+  if (limit === null) return noteOf(name + words.colon + rule, rule)
+  if (isHostField(field)) return noteOf(t('fit.hostHasIt', { name, rule }), rule, t('brief.hasIt'))
+  return noteOf(t('fit.placeHasIt', { name, rule, field: field.replace(/^@/, ''), value }), rule)
+}
 
 function refusalText(words: ClusterWords, name: string, misfit: Misfit): string {
   const { reason, needed = '' } = misfit

@@ -1,4 +1,4 @@
-/** Collects the data that the layouts of the cluster picture (cards.ts, tiles.ts, ClusterStrip.tsx) draw. */
+/** Collects the data that the layouts of the cluster picture (cards.ts, tiles.ts, strip.ts) draw. */
 import { getOrAdd } from '#base/collections.ts'
 import { type AgentView, agentViews } from '#narration/cluster/agents.ts'
 import type { Measure } from '#narration/cluster/amounts.ts'

@@ -33,7 +33,7 @@ export function agentCardNotes(words: ClusterWords, model: NoteSource, agent: Ag
 
 /** Returns only the most important kind of note that applies. `model.fit` says where a waiting instance fits. */
 function activeAgentNotes(words: ClusterWords, model: NoteSource, agent: AgentView): readonly Note[] {
-  const aboutFit = fitNote(words, model.fit, agent)
+  const aboutFit = fitNote(words, model, agent)
   const activity = activityNotes(words, model, agent)
   if (aboutFit && appFitsNowhere(model.fit)) return [aboutFit, ...activity]
   if (activity.length > 0) return activity

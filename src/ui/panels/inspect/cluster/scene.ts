@@ -27,7 +27,18 @@ export interface Box extends Rect {
   /** Identifies the box from one scene to the next, so that the box moves and is not redrawn. */
   readonly key: string
   /** A `card` and a `track` (the background of a bar) lie below all others. An `area` is transparent. */
-  readonly variant: 'card' | 'track' | 'area' | 'solid' | 'pending' | 'faded' | 'dead' | 'hatched' | 'outline' | 'frame'
+  readonly variant:
+    | 'card'
+    | 'track'
+    | 'area'
+    | 'solid'
+    | 'pending'
+    | 'faded'
+    | 'dead'
+    | 'hatched'
+    | 'outline'
+    | 'frame'
+    | 'request'
   readonly color?: string | undefined
   readonly label?: string | undefined
   readonly tip?: string | undefined

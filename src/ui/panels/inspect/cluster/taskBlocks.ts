@@ -14,6 +14,7 @@ import { parsePodTaskId } from '#model/marathon/ids.ts'
 import { groups, range, scaleLinear, sum } from 'd3'
 import * as bars from './bars.ts'
 import { nonZeroAmountsText, ownerName, taskRemarks, taskStateLabel, versionLabel } from './clusterText.ts'
+import { shortagesOn } from './fitNote.ts'
 import type { ClusterView } from './model.ts'
 import type { Box } from './scene.ts'
 import { executorFrames, inExecutorOrder } from './sharedExecutors.ts'
@@ -22,9 +23,23 @@ import { executorFrames, inExecutorOrder } from './sharedExecutors.ts'
 const ABBREVIATION_LENGTH = { min: 4, max: 16 }
 /** A small task is drawn this wide, so that it can be counted, while all such take at most a fraction of the bar. */
 const COUNTABLE = { px: 7, maxFraction: 0.4 }
+const OUTLINE_MARGIN_PX = 1.5
 
 export function agentBar(view: ClusterView, bar: bars.Bar, agent: AgentView): Box[] {
-  return tasksBar(view, bar, agent, view.tasksOf(agent))
+  return [...tasksBar(view, bar, agent, view.tasksOf(agent)), ...requestOutline(view, bar, agent)]
+}
+
+/** A request that does not fit ends where the bar does, so that it reaches into the used part by the missing amount. */
+function requestOutline({ fit }: ClusterView, bar: bars.Bar, agent: AgentView): Box[] {
+  const shortage = shortagesOn(fit, agent).find(({ measure }) => measure === bar.measure)
+  if (!shortage) return []
+  const { x, y, width, height } = bars.barSegment(
+    bar,
+    Math.max(0, agent.total[bar.measure] - shortage.needed),
+    shortage.needed,
+  )
+  const rect = { x, y: y - OUTLINE_MARGIN_PX, width, height: height + 2 * OUTLINE_MARGIN_PX }
+  return [{ key: `${bar.key} request`, ...rect, variant: 'request', isOverlay: true }]
 }
 
 /** Dead tasks never share a block with live ones. */
