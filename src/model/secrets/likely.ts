@@ -1,6 +1,6 @@
 /**
  * Guesses whether a value is a secret, for the warning of `import` and for the kinds in the report of replaced values.
- * The guess never lets a value be shared: redaction keeps only known harmless values.
+ * Redaction does not use the guess: in scenarios and lessons, it keeps only values that are known to be harmless.
  */
 
 const SECRET_NAME_PATTERNS = [

@@ -4,13 +4,21 @@
  *
  *     'app.env.MODE': 'fast'    becomes    'app.env.redacted-1': 'redacted-2'
  *     'body.env.MODE': '*'      becomes    'body.env.redacted-1': '*'
+ *
+ * A key or value that no document has stays only if it is known to be harmless (`model/secrets/kept/records.ts`):
+ *
+ *     'app.env.PIN': '1234'     becomes    'app.env.redacted-0': 'redacted-0'
  */
+import { sameJson } from '#base/json.ts'
+import { isInUserMap, isPublicName, isPublicValue, isRecordField } from '#model/secrets/kept/records.ts'
 import { matchesValue } from '#views/subjects/recordPattern.ts'
 import type { Answer, HasSubjects, Lesson, Moment, Part, Question, RecordPattern } from '#model/lesson/document.ts'
-import type { ScenarioDocument } from '#model/scenario/document.ts'
+
+/** The placeholders in documents count from 1, so this one matches nothing. */
+const UNKNOWN = 'redacted-0'
 
 /** A string, number or boolean in a document, before and after redaction. */
-interface Leaf {
+export interface Leaf {
   readonly keys: readonly string[]
   readonly value: unknown
   readonly redactedKeys: readonly string[]
@@ -20,7 +28,7 @@ interface Leaf {
 type WhereEntry = readonly [path: string, wanted: unknown]
 
 /** Redaction keeps the order of keys. */
-function leavesOf(value: unknown, redactedValue: unknown): Leaf[] {
+export function leavesOf(value: unknown, redactedValue: unknown): Leaf[] {
   if (typeof value !== 'object' || value === null) return [{ keys: [], value, redactedKeys: [], redactedValue }]
   const redactedMembers = Object.entries(redactedValue ?? {})
   return Object.entries(value).flatMap(([key, member], index) => {
@@ -61,49 +69,69 @@ function leavesForAction(path: readonly string[], leaves: readonly Leaf[]): read
   return leaves.filter((leaf) => isInAction(leaf) && countCommonKeys(path, leaf) === path.length)
 }
 
-/** A request to an unknown route is named after its path, without a final slash: `POST /v2/other`. */
+/** The values of the documents that an entry of a pattern can be about. */
+export function leavesMatching(type: RecordPattern['type'], [text, wanted]: WhereEntry, leaves: readonly Leaf[]) {
+  const path = text.split('.')
+  const matching = leaves.filter(({ value }) => matchesValue(wanted, value))
+  if (type === 'action') return leavesForAction(path, matching)
+  if (path[0] !== 'body') return []
+  // A password can equal a value that stays, such as an image. That value says nothing about a variable.
+  return leavesForBody(path, matching).filter((leaf) => !isInUserMap(path) || countCommonKeys(path, leaf) > 0)
+}
+
+/** A request to an unknown route is named after its path, without the query and a final slash: `POST /v2/other`. */
 function redactName(name: string, leaves: readonly Leaf[]): string {
-  const [, method, wanted] = /^(\w+) (\/.*)$/s.exec(name) ?? []
-  const routeOf = (path: unknown): string => String(path).replace(/\/$/, '')
+  if (isPublicName(name)) return name
+  const [, method, wanted] = /^([A-Z]+) (\/.*)$/s.exec(name) ?? []
+  const routeOf = (path: unknown): string => String(path).replace(/\/?(?:\?.*)?$/s, '')
   const routes = leavesForAction(['path'], leaves)
     .filter(({ value }) => matchesValue(wanted, routeOf(value)))
     .map(({ redactedValue }) => routeOf(redactedValue))
-  return routes.length === 0 || routes.some((route) => matchesValue(wanted, route)) ? name : `${method} ${routes[0]}`
+  if (routes.length === 0) return UNKNOWN
+  return routes.some((route) => matchesValue(wanted, route)) ? name : `${method} ${routes[0]}`
 }
 
 function redactEntry(type: RecordPattern['type'], entry: WhereEntry, leaves: readonly Leaf[]): WhereEntry {
-  const [pathText, wanted] = entry
-  if (pathText === 'name' && typeof wanted === 'string' && type !== 'action')
-    return [pathText, redactName(wanted, leaves)]
-  // The other fields of records are ids and names, which redaction keeps.
-  if (type !== 'action' && !pathText.startsWith('body.')) return entry
-  const path = pathText.split('.')
-  const matching = leaves.filter(({ value }) => matchesValue(wanted, value))
-  const found = type === 'action' ? leavesForAction(path, matching) : leavesForBody(path, matching)
+  const [text, wanted] = entry
+  const isName = text === 'name' || text === 'event'
+  if (isName && typeof wanted === 'string' && type !== 'action') return [text, redactName(wanted, leaves)]
+  const path = text.split('.')
+  const found = leavesMatching(type, entry, leaves)
   const translations = found.map((leaf) => translate(path, wanted, leaf))
-  const [first] = translations
-  if (!first || translations.some(([text, value]) => text === pathText && value === wanted)) return entry
+  const changed = translations.filter((translation) => !sameJson(translation, entry))
+  // An id stays although it equals a replaced value elsewhere, as `/web` may equal a label.
+  const isOfReplaced = changed.length === found.length && found.some((leaf) => countCommonKeys(path, leaf) > 0)
+  if (!isOfReplaced && isPublicValue(path, wanted)) return entry
+  const [translatedPath, value] = changed[0] ?? translations[0] ?? [text, wanted === '*' ? '*' : UNKNOWN]
+  const isKnown = (key: string) => isRecordField(key) || leaves.some(({ redactedKeys }) => redactedKeys.includes(key))
+  const keys = translatedPath.split('.').map((key) => (isKnown(key) ? key : UNKNOWN))
   // A prefix may stand for several values, which now have different placeholders.
-  return translations.every(([, value]) => value === first[1]) ? first : [first[0], '*']
+  return [keys.join('.'), translations.every(([, other]) => other === value) ? value : '*']
 }
 
-/** `redacted` are the redacted forms of `documents`, which contain all actions of the lesson. */
-export function redactPatterns(
-  lesson: Lesson,
-  documents: readonly ScenarioDocument[],
-  redacted: readonly ScenarioDocument[],
-): Lesson {
-  const leaves = documents.flatMap((document, index) => leavesOf(document, redacted[index]))
+/**
+ * `leaves` are those of the lesson's documents, which contain all its actions. `unknownPaths` lists the entries that were
+ * replaced although no document has their key or value.
+ */
+export function redactPatterns(lesson: Lesson, leaves: readonly Leaf[]) {
+  const unknownPaths: string[] = []
+  const reported = (path: string, redacted: WhereEntry): WhereEntry => {
+    if (redacted.join().includes(UNKNOWN)) unknownPaths.push(path)
+    return redacted
+  }
   const inPattern = <P extends object>(pattern: P): P => {
     const { type, where } = pattern as Partial<RecordPattern>
     if (!type || !where) return pattern
-    const entries = Object.entries(where).map((entry) => redactEntry(type, entry, leaves))
+    const entries = Object.entries(where).map((entry) => reported(entry[0], redactEntry(type, entry, leaves)))
     return { ...pattern, where: Object.fromEntries(entries) }
   }
   const inSubject = (subject: NonNullable<HasSubjects['subject']>) =>
     subject.kind === 'row' && subject.match ? { ...subject, match: inPattern(subject.match) } : subject
-  const inMoment = (moment: Moment): Moment =>
-    'ordinal' in moment && moment.name ? { ...moment, name: redactName(moment.name, leaves) } : inPattern(moment)
+  const inMoment = (moment: Moment): Moment => {
+    if (!('ordinal' in moment) || !moment.name) return inPattern(moment)
+    const [, name] = reported('name', ['name', redactName(moment.name, leaves)])
+    return { ...moment, name: String(name) }
+  }
   const inStop = <S extends Part | Answer>(stop: S): S => ({
     ...stop,
     ...(stop.moment && { moment: inMoment(stop.moment) }),
@@ -117,5 +145,6 @@ export function redactPatterns(
     ...(part.question && { question: inQuestion(part.question) }),
     ...(part.task && { task: { ...part.task, event: inPattern(part.task.event) } }),
   }))
-  return { ...lesson, parts, ...(lesson.review && { review: lesson.review.map(inQuestion) }) }
+  const review = lesson.review?.map(inQuestion)
+  return { lesson: { ...lesson, parts, ...(review && { review }) }, unknownPaths }
 }

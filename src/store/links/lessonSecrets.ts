@@ -11,15 +11,13 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { builtInValues, redactForSharing, redactTogether } from '#content/scenarios/redaction.ts'
-import { matchesValue } from '#views/subjects/recordPattern.ts'
 import type { Answer, EndingChoice, Lesson, LessonAction, Part, Question, Task } from '#model/lesson/document.ts'
 import type { Goal } from '#model/lesson/goal.ts'
 import { applyPatch, makePatch } from '#model/patch.ts'
-import { pointerParts, valueAt } from '#model/pointer.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { replaceableValues } from '#model/secrets/redact.ts'
-import { redactPatterns } from './lessonPatterns.ts'
+import { type Leaf, leavesMatching, leavesOf, redactPatterns } from './lessonPatterns.ts'
 
 type SecretHolder = Answer | Task | Goal | EndingChoice
 type Variants = ReadonlyMap<SecretHolder, ScenarioDocument>
@@ -40,11 +38,8 @@ export function redactLesson(lesson: Lesson, otherScenarios: readonly ScenarioDo
     variants: new Map([...variantsOf(lesson)].map(([holder, variant]) => [holder, resultFor(variant)])),
     hadSecrets: results !== documents, // The redactor returns its input if it finds nothing.
   }
-  const rebuilt = rebuildLesson(lesson, redacted)
-  return {
-    lesson: redacted.hadSecrets ? redactPatterns(rebuilt, documents, results) : rebuilt,
-    runs: otherScenarios.map(resultFor),
-  }
+  const leaves = documents.flatMap((document, index) => leavesOf(document, results[index]))
+  return { ...redactPatterns(rebuildLesson(lesson, redacted), leaves), runs: otherScenarios.map(resultFor) }
 }
 
 /** Whether `value` occurs in `text`, and not just within a longer word. */
@@ -53,34 +48,50 @@ function spellsOut(text: string, value: string): boolean {
   return pieces.slice(1).some((after, index) => !/\w$/.test(pieces[index] ?? '') && !/^\w/.test(after))
 }
 
-function likelySecretsIn(document: ScenarioDocument): readonly unknown[] {
-  return redactForSharing(document)
-    .replaced.filter(({ isLikelySecret, kind }) => isLikelySecret && kind !== 'name')
-    .map(({ path }) => valueAt(document, pointerParts(path) ?? []))
-}
+const placeInAction = ({ keys }: Leaf): string => keys.slice(2).join('.')
 
-/** A weak password can be in a text by chance, as in "Restart postgres". So it counts only if the task waits for it. */
-function valuesToType({ text, hint = '', solution, event }: Task, secrets: ReadonlySet<unknown>): readonly string[] {
+/**
+ * The keys and values that a task's text spells out, and that its event waits for. A weak password can be in a text by
+ * chance, as in "Submit the image postgres". So a value does not count if it is replaced at any other place.
+ */
+function valuesToType({ text, hint = '', solution, event }: Task, replaced: readonly Leaf[]): readonly string[] {
   const texts = [text, hint].flatMap((one) => (typeof one === 'string' ? one : Object.values(one)))
-  const values = replaceableValues([withActions({ version: 1, agents: [], frameworks: [] }, [solution])])
-  const awaited = Object.values(event.where ?? {}).filter((wanted) => wanted !== '*')
-  return [...values]
+  const document = withActions({ version: 1, agents: [], frameworks: [] }, [solution])
+  const leaves = leavesOf(document, document)
+  const isAwaited = (value: string): boolean =>
+    Object.entries(event.where ?? {}).some((entry) => {
+      const [path, wanted] = entry
+      const awaited = leavesMatching(event.type, entry, leaves)
+      const places = awaited.map(placeInAction)
+      if (replaced.some((leaf) => leaf.value === value && !places.includes(placeInAction(leaf)))) return false
+      if (path.split('.').includes(value)) return awaited.length > 0
+      return wanted !== '*' && awaited.some((leaf) => spellsOut(String(leaf.value), value))
+    })
+  return [...replaceableValues([document])]
     .filter((value) => texts.some((one) => spellsOut(one, value)))
-    .filter((value) => !secrets.has(value) || awaited.some((wanted) => matchesValue(wanted, value)))
+    .filter(isAwaited)
 }
 
 /** The learner types what a task's text asks for, as in "Set MODE to fast". Those values stay, as the text does. */
 export function publicValuesOf(lesson: Lesson): ReadonlySet<string> {
   return getOrAdd(PUBLIC_VALUES, lesson, () => {
-    const secrets = new Set(lessonDocuments(lesson).flatMap(likelySecretsIn))
-    const typed = lesson.parts.flatMap(({ task }) => (task ? valuesToType(task, secrets) : []))
+    const replaced = lessonDocuments(lesson)
+      .flatMap((document) => leavesOf(document, redactForSharing(document).document))
+      .filter(({ value, redactedValue }) => value !== redactedValue)
+    const typed = lesson.parts.flatMap(({ task }) => (task ? valuesToType(task, replaced) : []))
     return new Set([...builtInValues(), ...typed])
   })
+}
+
+/** The paths of the patterns that sharing replaces besides the values of `lessonDocuments`. */
+export function unknownPatternsOf(lesson: Lesson): readonly string[] {
+  return getOrAdd(UNKNOWN_PATTERNS, lesson, () => redactLesson(lesson, []).unknownPaths)
 }
 
 // Caches, because `lessonDocuments` is called again at each step of playback.
 const DOCUMENTS = new WeakMap<Lesson, readonly ScenarioDocument[]>()
 const PUBLIC_VALUES = new WeakMap<Lesson, ReadonlySet<string>>()
+const UNKNOWN_PATTERNS = new WeakMap<Lesson, readonly string[]>()
 const VARIANTS = new WeakMap<Lesson, Variants>()
 
 /** The lesson's scenario, followed by its variants. */

@@ -26,7 +26,7 @@ import { currentBranch, type Branch, type Session } from '../session/session.ts'
 import { STORES_WORK } from '../standalone.ts'
 import { findBuiltInOrigin, builtIn } from './builtIn.ts'
 import { deflate } from './deflate.ts'
-import { lessonDocuments, redactLesson } from './lessonSecrets.ts'
+import { lessonDocuments, redactLesson, unknownPatternsOf } from './lessonSecrets.ts'
 import { linkViewOf } from './linkView.ts'
 import { workspaceAddressOf } from './workspaceQuery.ts'
 import { withReference } from './originalRun.ts'
@@ -111,6 +111,7 @@ function redactedParts(parts: LinkParts): LinkParts {
 
 /** Whether redaction replaces any value in a link to the session. */
 export function isRedacted(session: Session, lesson: PlayingLesson): boolean {
+  if (isCustomLesson(lesson) && unknownPatternsOf(lesson.source).length > 0) return true
   return sharedDocuments(session, lesson).some((document) => redactForSharing(document).replaced.length > 0)
 }
 
@@ -173,6 +174,8 @@ export function staysOutOfAddress(session: Session, lesson: PlayingLesson): bool
   if ((session.embed || !STORES_WORK) && isPrivate(session)) return true
   if (!isCustomLesson(lesson)) return false
   // A lesson's original is not stored with the run.
-  const isLessonRedacted = lessonDocuments(lesson.source).some((one) => redactForSharing(one).replaced.length > 0)
+  const isLessonRedacted =
+    lessonDocuments(lesson.source).some((one) => redactForSharing(one).replaced.length > 0) ||
+    unknownPatternsOf(lesson.source).length > 0
   return isLessonRedacted || lesson.source.parts.some(({ notes }) => notes !== undefined)
 }

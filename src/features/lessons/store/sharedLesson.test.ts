@@ -77,15 +77,6 @@ describe('a lesson of one’s own', () => {
     expect((await played(shared)).partPositions).toEqual((await played(lesson)).partPositions)
   })
 
-  it('keeps a password that is a word of a task’s text only if the task waits for it', async () => {
-    const passwordOf = async (where) => {
-      const task = taskOf('Give postgres a new DB_PASSWORD.', { DB_PASSWORD: 'postgres' }, { type: 'action', where })
-      return (await received(lessonOf(task))).parts[0].task.solution.app.env.DB_PASSWORD
-    }
-    expect(await passwordOf({ do: 'updateApp' })).toMatch(/^redacted/)
-    expect(await passwordOf({ 'app.env.DB_PASSWORD': 'postgres' })).toBe('postgres')
-  })
-
   it('keeps the values that a task tells the learner to type, and no others', async () => {
     const event = { type: 'action', where: { 'app.env.MODE': 'quick' } }
     const lesson = lessonOf(taskOf('Set MODE to quick.', { MODE: 'quick', MOD: 'uic' }, event))

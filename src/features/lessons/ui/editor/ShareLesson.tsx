@@ -116,7 +116,7 @@ function ShareDialog({ lesson, work }: { readonly lesson: Lesson } & Pick<WebPag
   // Finds secrets in the lesson's scenario documents. The link redacts them unless the author includes them.
   const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate), lesson)
   const { includesSecrets } = sharing
-  const isRedacted = sharing.redacted.some(({ replaced }) => replaced.length > 0)
+  const isRedacted = sharing.replaced.length > 0
   const [includesNotes, setIncludesNotes] = useState(false)
   const shared = useMemo(() => (includesNotes ? lesson : withoutNotes(lesson)), [lesson, includesNotes])
   const createFragment = useCallback(() => linkOfLesson(shared, includesSecrets), [shared, includesSecrets])

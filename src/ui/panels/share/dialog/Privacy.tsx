@@ -5,13 +5,15 @@ import type { Lesson } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Replacement } from '#model/secrets/redact.ts'
 import { REMAINING_KINDS, SECRET_KINDS } from '#model/secrets/rules.ts'
-import { publicValuesOf } from '#store/links/lessonSecrets.ts'
+import { publicValuesOf, unknownPatternsOf } from '#store/links/lessonSecrets.ts'
 import { type ReactNode, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { CheckField } from '../../../widgets/CheckField.tsx'
 import styles from './share.module.css'
 
 const MAX_NAMES = 12
+
+type Listed = Pick<Replacement, 'kind' | 'path' | 'owner' | 'name'>
 
 /**
  * The user's choice between redacted and original values, which holds until the dialog is closed. `isPrivate`: whether
@@ -20,9 +22,16 @@ const MAX_NAMES = 12
 export function useSharing(documents: readonly ScenarioDocument[], isPrivate: boolean, lesson?: Lesson) {
   const [includesSecrets, setIncludesSecrets] = useState(false)
   const redacted = documents.map((document) => redactForSharing(document, lesson && publicValuesOf(lesson)))
+  const patterns = (lesson ? unknownPatternsOf(lesson) : []).map((path): Listed => ({
+    kind: 'other',
+    path,
+    owner: '',
+    name: path,
+  }))
+  const replaced: readonly Listed[] = [...redacted.flatMap((one) => one.replaced), ...patterns]
   // False for a built-in scenario, which needs no privacy notice.
-  const isSensitive = redacted.some(({ replaced }) => replaced.length > 0) || isPrivate
-  return { redacted, isSensitive, includesSecrets, setIncludesSecrets }
+  const isSensitive = replaced.length > 0 || isPrivate
+  return { redacted, replaced, isSensitive, includesSecrets, setIncludesSecrets }
 }
 
 function Rows({ rows }: { readonly rows: readonly (readonly [string, readonly string[]])[] }): ReactNode {
@@ -40,13 +49,13 @@ function Rows({ rows }: { readonly rows: readonly (readonly [string, readonly st
   )
 }
 
-function placeName({ owner, name }: Replacement): string {
+function placeName({ owner, name }: Listed): string {
   return owner === '' ? name : `${name} (${owner})`
 }
 
-export function Privacy({ redacted, includesSecrets, setIncludesSecrets }: ReturnType<typeof useSharing>): ReactNode {
+export function Privacy(sharing: ReturnType<typeof useSharing>): ReactNode {
+  const { redacted, replaced, includesSecrets, setIncludesSecrets } = sharing
   const { t, gap } = useWords('privacy')
-  const replaced = redacted.flatMap((one) => one.replaced)
   const count = new Set(replaced.map(({ path, owner, name }) => `${path} ${owner} ${name}`)).size
   const namesOf = (kind: string): readonly string[] => replaced.filter((one) => one.kind === kind).map(placeName)
   return (
