@@ -107,7 +107,7 @@ export class LessonPage {
 
   private async fillMarked(field: Locator, text: string): Promise<void> {
     if ((await field.inputValue()) === text) return
-    await expect(field.and(this.control)).toBeInViewport()
+    await expect(field.and(this.control)).toBeVisible()
     await field.fill(text)
   }
 

@@ -115,3 +115,8 @@ export function hasEnding({ takeaways = [], next, parts }: Lesson): boolean {
     parts.some(({ question }) => question?.predicts || question?.answers?.length)
   )
 }
+
+/** Whether an action comes from the lesson's scenario and not from the user. */
+export function isScripted({ scenario }: Lesson, action: { readonly atMs: number; readonly do: string }): boolean {
+  return (scenario.actions ?? []).some((scripted) => scripted.atMs === action.atMs && scripted.do === action.do)
+}

@@ -47,8 +47,9 @@ export interface Score {
   readonly skippedParts: readonly number[]
 }
 
+/** Leaves out the questions whose first answer is unknown. */
 export function scoreOf(lesson: Lesson, given: GivenAnswers): Score {
-  const parts = scoredParts(lesson)
+  const parts = scoredParts(lesson).filter((part) => !given[part]?.isUnknown)
   const chosen = (part: number) => lesson.parts[part]?.question?.answers?.[given[part]?.index ?? -1]
   return {
     total: parts.length,

@@ -37,5 +37,7 @@ it.each([
     work()
     expect(app.panels.getState()).toMatchObject({ lesson: { id }, part: 2, isSeekingPart: false })
   })
-  expect(learnerProgressStore(app).getState().lessons).toMatchObject(stored.lessons)
+  expect(learnerProgressStore(app).getState().lessons).toMatchObject({
+    [id]: { reached: 3, done: false, firstAnswers: { 0: { isUnknown: true } } },
+  })
 })

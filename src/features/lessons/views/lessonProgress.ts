@@ -11,7 +11,7 @@
  */
 import { type MomentSearch, searchMoment, searchPattern, RUN_START } from '#views/subjects/momentSearch.ts'
 import type { Cursor } from '#facts/settings/view.ts'
-import type { Lesson, Task } from '#model/lesson/document.ts'
+import { isScripted, type Lesson, type Task } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { findUnaskedChange } from '#features/lessons/narration/unaskedChanges.ts'
@@ -119,9 +119,12 @@ function shouldReportStray(trace: TraceStore, actionOrdinal: number, cursorOrdin
   // among the records of the next millisecond.
   const msOf = (ordinal: number): number => trace.at[ordinal] ?? 0
   const isJustAdded = actionOrdinal === cursorOrdinal + 1 || msOf(actionOrdinal) <= msOf(cursorOrdinal) + 1
-  // Until its effects are simulated, it may still turn out to complete the task.
-  const areEffectsSimulated = msOf(trace.count - 1) - msOf(actionOrdinal) > TASK_EFFECT_MS
-  return isJustAdded && areEffectsSimulated
+  return isJustAdded && areEffectsSimulated(trace, actionOrdinal)
+}
+
+/** Until an action's effects are simulated, it may still turn out to complete the task. */
+export function areEffectsSimulated(trace: TraceStore, actionOrdinal: number): boolean {
+  return (trace.at[trace.count - 1] ?? 0) - (trace.at[actionOrdinal] ?? 0) > TASK_EFFECT_MS
 }
 
 const SCANNERS = new WeakMap<TraceStore, PartScanner>()
@@ -206,11 +209,6 @@ export function causingAction(trace: TraceStore, ordinal: number): number {
   let i = ordinal
   while (i >= 0 && trace.typeOf(i) !== 'action') i = trace.cause[i] as number
   return i
-}
-
-/** Whether an action comes from the lesson's scenario and not from the user. */
-export function isScripted({ scenario }: Lesson, action: { readonly atMs: number; readonly do: string }): boolean {
-  return (scenario.actions ?? []).some((scripted) => scripted.atMs === action.atMs && scripted.do === action.do)
 }
 
 /** A run's document without what the user did after a time. */

@@ -1,7 +1,7 @@
 /** What a learner first answered to each question of a lesson, as a list and as text for a message. */
 import type { Words } from '#content/locales/words.ts'
 import type { Answer, Lesson, Question } from '#model/lesson/document.ts'
-import type { GivenAnswers } from '#model/lesson/givenAnswers.ts'
+import type { GivenAnswer, GivenAnswers, LessonResult } from '#model/lesson/givenAnswers.ts'
 import type { LessonTextFormatter } from './placeholders.ts'
 import { hasRightAnswer, scoreOf } from '#features/lessons/facts/questions.ts'
 
@@ -9,15 +9,16 @@ export interface QuestionResult {
   readonly part: number
   readonly question: Question
   readonly answer: Answer | undefined
-  /** `late`: given after its outcome was shown. `given`: the question has no right answer. */
-  readonly mark: 'right' | 'wrong' | 'late' | 'given' | 'skipped'
+  /** `late`: given after its outcome was shown. `given`: the question has no right answer. `earlier`: not stored. */
+  readonly mark: 'right' | 'wrong' | 'late' | 'given' | 'skipped' | 'earlier'
 }
 
-function markOf(question: Question, answer: Answer | undefined, isLate: boolean): QuestionResult['mark'] {
+function markOf(question: Question, answer: Answer | undefined, given?: GivenAnswer): QuestionResult['mark'] {
+  if (given?.isUnknown) return 'earlier'
   if (!answer) return 'skipped'
   if (!hasRightAnswer(question)) return 'given'
   if (!answer.correct) return 'wrong'
-  return isLate ? 'late' : 'right'
+  return given?.isLate ? 'late' : 'right'
 }
 
 /** An open question has no answers to choose from, and is left out. */
@@ -25,7 +26,7 @@ export function questionResults({ parts }: Lesson, given: GivenAnswers): readonl
   return parts.flatMap(({ question }, part) => {
     if (!question?.answers?.length) return []
     const answer = question.answers[given[part]?.index ?? -1]
-    return { part, question, answer, mark: markOf(question, answer, given[part]?.isLate === true) }
+    return { part, question, answer, mark: markOf(question, answer, given[part]) }
   })
 }
 
@@ -36,29 +37,39 @@ export function scoreText(words: Words, lesson: Lesson, given: GivenAnswers): st
   return words.with('lessons').t('ending.score', { right, count: total })
 }
 
-/**
- * `formatterOf` gives the formatter of a part's texts. `answered` has the parts that were answered in any attempt. If
- * `given` lacks one of them, the score is unknown.
- */
+/** A line for each goal that the learner has reached. `formatterOf` gives the formatter of a part's texts. */
+export function goalResults(
+  words: Words,
+  { parts }: Lesson,
+  { solvedGoals = {} }: LessonResult,
+  formatterOf: (part: number) => LessonTextFormatter,
+) {
+  const { t } = words.with('lessons')
+  return [...parts.entries()]
+    .filter(([part, { goal }]) => goal && part in solvedGoals)
+    .map(([part, { title }]) => {
+      const isSolved = solvedGoals[part] === true
+      const name = formatterOf(part)(title) || t('lesson.step', { n: part + 1, of: parts.length })
+      return { part, isSolved, text: t(isSolved ? 'result.solved' : 'result.unsolved', { title: name }) }
+    })
+}
+
 export function resultText(
   words: Words,
   lesson: Lesson,
-  given: GivenAnswers,
+  result: LessonResult,
   formatterOf: (part: number) => LessonTextFormatter,
-  answered: readonly number[] = [],
 ): string {
   const { t, colon } = words.with('lessons')
+  const { firstAnswers = {} } = result
   const title = formatterOf(0)(lesson.title) || t('lesson.title')
-  const results = questionResults(lesson, given)
-  const isEarlier = ({ part, answer }: QuestionResult): boolean => !answer && answered.includes(part)
-  const score = results.some(isEarlier) ? '' : scoreText(words, lesson, given)
-  const lines = results.flatMap((result, n) => {
-    const { part, question, answer } = result
-    const mark = isEarlier(result) ? 'earlier' : result.mark
+  const score = scoreText(words, lesson, firstAnswers)
+  const lines = questionResults(lesson, firstAnswers).flatMap(({ part, question, answer, mark }, n) => {
     const format = formatterOf(part)
     const right = question.answers?.find(({ correct }) => correct)
     const verdict = t(`result.${mark}`, { answer: format(answer?.text), right: format(right?.text) })
     return [`${n + 1}. ${format(question.text)}`, `   ${verdict}`]
   })
-  return [score === '' ? title : `${title}${colon}${score}`, ...lines].join('\n')
+  const goals = goalResults(words, lesson, result, formatterOf).map(({ text }) => text)
+  return [score === '' ? title : `${title}${colon}${score}`, ...lines, ...goals].join('\n')
 }

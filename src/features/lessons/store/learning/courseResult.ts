@@ -5,16 +5,17 @@ import type { BuiltInLesson } from '#features/lessons/content/lessons/index.ts'
 import { scoreOf } from '#features/lessons/facts/questions.ts'
 import { resultText } from '#features/lessons/views/results.ts'
 import type { LessonText } from '#model/lesson/text.ts'
-import type { Learning, LessonRecord } from './learning.ts'
+import type { Learning } from './learning.ts'
 
-const firstAnswersIn = (record?: LessonRecord) => ({ ...record?.answers, ...record?.firstAnswers })
-
-/** Counts the questions whose first answer is stored. Empty if there is none. */
+/** Counts all questions of the course, also those that were skipped or not reached. */
 function totalText(words: Words, course: readonly BuiltInLesson[], { lessons }: Learning): string {
-  const scores = course.map((lesson) => scoreOf(lesson, firstAnswersIn(lessons[lesson.id])))
+  const { t } = words.with('lessons')
+  const scores = course.map((lesson) => scoreOf(lesson, lessons[lesson.id]?.firstAnswers ?? {}))
   const right = scores.reduce((sum, score) => sum + score.right, 0)
-  const count = scores.reduce((sum, { total, skippedParts }) => sum + total - skippedParts.length, 0)
-  return count === 0 ? '' : words.with('lessons').t('result.total', { right, count })
+  const count = scores.reduce((sum, score) => sum + score.total, 0)
+  const unanswered = scores.reduce((sum, score) => sum + score.skippedParts.length, 0)
+  const score = t('ending.score', { right, count })
+  return count === 0 ? '' : t(unanswered > 0 ? 'result.partialTotal' : 'result.total', { score, unanswered })
 }
 
 /** The runs of earlier lessons are not open, so the course's questions must not have placeholders. */
@@ -25,9 +26,7 @@ export function courseResultText(words: Words, course: readonly BuiltInLesson[],
     const record = learning.lessons[lesson.id]
     const title = format(lesson.title)
     if (lesson.difficulty) return t(record?.done ? 'result.solved' : 'result.unsolved', { title })
-    return record
-      ? resultText(words, lesson, firstAnswersIn(record), () => format, record.answered)
-      : title + colon + t('result.notStarted')
+    return record ? resultText(words, lesson, record, () => format) : title + colon + t('result.notStarted')
   })
   const heading = [t('result.course'), totalText(words, course, learning)].filter(Boolean).join('\n')
   return [heading, ...sections].join('\n\n')

@@ -99,7 +99,7 @@ it('keeps the first answers in the course’s result when a lesson is taken agai
   const result = () => courseResultText(WORDS, [DRAINING], parseLearning(printLearning(store.getState())))
   // As stored by an earlier release.
   const record = { reached: 5, done: true, answered: [1, 4], answers: { 1: ANSWER, 4: ANSWER } }
-  store.setState({ lessons: { draining: record } })
+  store.setState(parseLearning(JSON.stringify({ version: 1, lessons: { draining: record } })))
   const first = result()
   saveProgress(store, DRAINING, 1, { 1: { index: 1, isJudged: true } })
   saveProgress(store, DRAINING, 2, { 1: { index: 1, isJudged: true } })
@@ -114,10 +114,10 @@ it('keeps a lesson completed that an earlier release has ticked', async () => {
 })
 
 it('does not let an idle tab undo the answers of another', () => {
-  const learning = (answered, answers) => ({
+  const learning = (answers) => ({
     ...NOTHING_LEARNT,
-    lessons: { a: { reached: 2, done: false, answered, answers } },
+    lessons: { a: { reached: 2, done: false, firstAnswers: answers, answers } },
   })
-  const [idle, stored] = [learning([], {}), learning([1], { 1: ANSWER })]
+  const [idle, stored] = [learning({}), learning({ 1: ANSWER })]
   expect(mergedLearning(idle, idle, stored)).toEqual(stored)
 })

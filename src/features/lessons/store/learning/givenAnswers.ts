@@ -1,16 +1,14 @@
 /** Keeps the answers that count for the open lesson's score. Parts are given by their index. */
 import { judgingPart } from '#features/lessons/facts/questions.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import type { GivenAnswer } from '#model/lesson/givenAnswers.ts'
+import { countedAnswer, type GivenAnswer } from '#model/lesson/givenAnswers.ts'
 import type { App } from '#store/app.ts'
 
 /** Does nothing once an answer to that question has been judged. A skipped question can be answered late. */
 export function giveAnswer({ panels }: App, part: number, answer: GivenAnswer): void {
   const { givenAnswers } = panels.getState()
-  const before = givenAnswers[part]
-  if (before?.isJudged && (before.index !== null || answer.index === null)) return
-  const counted: GivenAnswer = before?.isJudged ? { ...answer, isJudged: true, isLate: true } : answer
-  panels.setState({ givenAnswers: { ...givenAnswers, [part]: counted } })
+  const counted = countedAnswer(givenAnswers[part], answer)
+  if (counted !== givenAnswers[part]) panels.setState({ givenAnswers: { ...givenAnswers, [part]: counted } })
 }
 
 /** Passes over a part's question, if it is unanswered. It can still be answered later. */

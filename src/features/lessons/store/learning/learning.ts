@@ -3,8 +3,8 @@
  * imported. `predicted`, `missed` and `predicting` belong to a quiz of earlier releases; we keep them unused.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { asObject, asTexts, isPlainObject, parseOrUndefined } from '#base/json.ts'
-import type { GivenAnswers } from '#model/lesson/givenAnswers.ts'
+import { asList, asObject, asTexts, isPlainObject, parseOrUndefined } from '#base/json.ts'
+import { countedAnswers, type GivenAnswers, isAnswered, type LessonResult } from '#model/lesson/givenAnswers.ts'
 import { PROGRESS_ENTRY } from '#model/lesson/progress.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { App } from '#store/app.ts'
@@ -16,17 +16,13 @@ const { key: STORAGE_KEY, version: FORMAT_VERSION } = PROGRESS_ENTRY
 const MAX_ENTRIES = 500
 const MAX_ID_LENGTH = 120
 
-export interface LessonRecord {
+export interface LessonRecord extends LessonResult {
   /** Number of steps reached. */
   readonly reached: number
   /** Whether the lesson is completed, or the challenge solved. */
   readonly done: boolean
-  /** Indexes of the parts whose question was answered, in any run. */
-  readonly answered?: readonly number[]
-  /** The answers in `run`. */
+  /** The answers on the screen in `run`, which a reload restores. No result is computed from them. */
   readonly answers?: GivenAnswers
-  /** The first judged answer to each question, in any run. */
-  readonly firstAnswers?: GivenAnswers
   /** Storage id of the lesson's newest run; absent in records of older versions. */
   readonly run?: string
 }
@@ -77,25 +73,43 @@ function sanitizeMissed(value: unknown): Record<string, readonly string[]> {
 }
 
 export function sanitizeAnswers(value: unknown): GivenAnswers {
-  return sanitizeEntries(value, ({ index, isJudged, isLate }) => ({
+  return sanitizeEntries(value, ({ index, isJudged, isLate, isUnknown }) => ({
     index: Number.isInteger(index) ? toCount(index) : null,
     isJudged: isJudged === true,
     ...(isLate === true && { isLate }),
+    ...(isUnknown === true && { isUnknown }),
   }))
+}
+
+/** Earlier releases stored some first answers only in `answers`, and of others only their parts, in `answered`. */
+function sanitizeFirstAnswers({ firstAnswers, answers, answered }: Readonly<Record<string, unknown>>): GivenAnswers {
+  const known = countedAnswers(sanitizeAnswers(firstAnswers), sanitizeAnswers(answers))
+  const unknown = asList(answered)
+    .slice(0, MAX_ENTRIES)
+    .filter((part) => Number.isInteger(part) && !isAnswered(known[part as number]))
+    .map((part) => [part, { index: null, isJudged: true, isUnknown: true }])
+  return { ...known, ...Object.fromEntries(unknown) }
+}
+
+function sanitizeRecord(record: Readonly<Record<string, unknown>>): LessonRecord {
+  const { reached, done, run, answers, solvedGoals } = record
+  const firstAnswers = sanitizeFirstAnswers(record)
+  const goals = Object.entries(asObject(solvedGoals) ?? {}).slice(0, MAX_ENTRIES)
+  return {
+    reached: toCount(reached),
+    done: done === true,
+    ...(typeof run === 'string' && isValidId(run) && { run }),
+    ...(isPlainObject(answers) && { answers: sanitizeAnswers(answers) }),
+    ...(Object.keys(firstAnswers).length > 0 && { firstAnswers }),
+    ...(goals.length > 0 && { solvedGoals: Object.fromEntries(goals.map(([part, is]) => [part, is === true])) }),
+  }
 }
 
 function sanitizeLearning(value: Readonly<Record<string, unknown>>): Learning {
   const { current, lessons, predicted, missed, predicting, cleared } = value
   return {
     current: typeof current === 'string' && isValidId(current) ? current : null,
-    lessons: sanitizeEntries(lessons, ({ reached, done, run, answered, answers, firstAnswers }) => ({
-      reached: toCount(reached),
-      done: done === true,
-      ...(typeof run === 'string' && isValidId(run) ? { run } : {}),
-      ...(Array.isArray(answered) ? { answered: answered.slice(0, MAX_ENTRIES).filter(Number.isInteger) } : {}),
-      ...(isPlainObject(answers) ? { answers: sanitizeAnswers(answers) } : {}),
-      ...(isPlainObject(firstAnswers) ? { firstAnswers: sanitizeAnswers(firstAnswers) } : {}),
-    })),
+    lessons: sanitizeEntries(lessons, sanitizeRecord),
     predicted: sanitizeEntries(predicted, ({ right, wrong }) => ({ right: toCount(right), wrong: toCount(wrong) })),
     missed: sanitizeMissed(missed),
     predicting: predicting === true,

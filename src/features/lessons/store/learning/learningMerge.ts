@@ -1,4 +1,5 @@
 /** Merges a learner's progress (lesson steps reached, quiz results) from two browser tabs, or a file and a tab. */
+import { countedAnswer, type GivenAnswer, isAnswered } from '#model/lesson/givenAnswers.ts'
 import type { Learning, LessonRecord } from './learning.ts'
 
 type Lessons = Learning['lessons']
@@ -11,9 +12,18 @@ function mergeRecords<T>(a: Readonly<Record<string, T>>, b: typeof a, combine: (
 
 /** Other fields, such as the id of the lesson's stored run, come from `a` if it has them. */
 function further(a: LessonRecord, b: LessonRecord): LessonRecord {
-  const answered = a.answered && b.answered && { answered: [...new Set([...a.answered, ...b.answered])] }
-  const first = a.firstAnswers && b.firstAnswers && { firstAnswers: { ...b.firstAnswers, ...a.firstAnswers } }
-  return { ...b, ...a, ...answered, ...first, reached: Math.max(a.reached, b.reached), done: a.done || b.done }
+  const merged = { ...b, ...a, reached: Math.max(a.reached, b.reached), done: a.done || b.done }
+  return {
+    ...merged,
+    ...(a.firstAnswers && b.firstAnswers && { firstAnswers: mergeRecords(a.firstAnswers, b.firstAnswers, firstOf) }),
+    ...(a.solvedGoals &&
+      b.solvedGoals && { solvedGoals: mergeRecords(a.solvedGoals, b.solvedGoals, (x, y) => x || y) }),
+  }
+}
+
+/** Neither is known to be older, except that a judged answer must not give way to an open guess or a skip. */
+function firstOf(a: GivenAnswer, b: GivenAnswer): GivenAnswer {
+  return a.isJudged && isAnswered(a) ? a : countedAnswer(b, a)
 }
 
 /** A lesson that this tab has not touched takes its run and its answers from the tab that has. */

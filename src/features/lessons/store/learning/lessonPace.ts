@@ -4,11 +4,14 @@
  * - The shown part follows the cursor, the playback position.
  * - Play runs only as far as the next part's stop.
  * - A part may set an exercise (`task`). Play is blocked while that is unsolved (`open`), and resumes once solved.
+ * - After a failed attempt, the run waits just before that action, so that the next attempt replaces it.
  */
 import { combineCallbacks } from '#base/collections.ts'
-import type { LessonProgress } from '#features/lessons/views/lessonProgress.ts'
+import { findDifference } from '#features/lessons/narration/unaskedChanges.ts'
+import { areEffectsSimulated, type LessonProgress } from '#features/lessons/views/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
+import { currentBranch, type Cursor } from '#store/session/session.ts'
 import { isSimulatedPastCursor, playToNextPart } from './lessonNext.ts'
 import { currentLessonProgress, goToPart, showPart } from './lessonPlay.ts'
 import { repeatSolutionAtStop } from './reachPart.ts'
@@ -27,9 +30,13 @@ export function syncLessonWithPlayback(app: App, lesson: Lesson, onPlayBlocked: 
     const { current: branch, cursor, playing, playUntil } = store.getState()
     const progress = currentLessonProgress(app, lesson)
     const { part: partIndex, partPositions, task: exerciseStatus } = progress
-    const wasUnsolved = lastUnsolved?.branch === branch && lastUnsolved.partIndex === partIndex
-    const isJustSolved = wasUnsolved && exerciseStatus !== 'open'
+    // After a late solution, the cursor may already be past the stops of the following parts.
+    const openPart = lastUnsolved?.branch === branch ? lastUnsolved.partIndex : -1
+    const isJustSolved = partIndex >= openPart && typeof partPositions[openPart]?.done === 'number'
     lastUnsolved = exerciseStatus === 'open' ? { branch, partIndex } : null
+    if (isJustSolved && repeatSolutionAtStop(app, lesson, openPart)) return void goToPart(app, openPart + 1)
+    const beforeFailure = exerciseStatus === 'open' ? beforeFailedAttempt(app, lesson, progress) : null
+    if (beforeFailure) return app.playback.pauseAt(beforeFailure)
 
     const isNewPart = partIndex !== panels.getState().part
     showPart(app, lesson, partIndex)
@@ -39,7 +46,7 @@ export function syncLessonWithPlayback(app: App, lesson: Lesson, onPlayBlocked: 
     const isShortOfStop = stop?.ordinal === cursor.ordinal && cursor.at < stop.at
     const isPlayingWithoutEnd = playing && playUntil === null
     if (isNewPart && isShortOfStop) intents.seek(stop)
-    else if (isJustSolved) void continueAfterTask(app, lesson, partIndex)
+    else if (isJustSolved && !isNewPart) void playToNextPart(app)
     else if (isPlayingWithoutEnd && !allowsFreePlay(lesson, partIndex))
       limitPlayback(app, progress, cursor.ordinal, onPlayBlocked)
   }
@@ -54,8 +61,20 @@ function completeAnswerWait({ panels, store, intents }: App): void {
   if (!playing && stop?.ordinal === cursor.ordinal && cursor.at < stop.at) intents.seek(stop)
 }
 
-function continueAfterTask(app: App, lesson: Lesson, part: number): Promise<unknown> {
-  return repeatSolutionAtStop(app, lesson, part) ? goToPart(app, part + 1) : playToNextPart(app)
+/** The position before an action that playback has passed, and that cannot complete the open task; else null. */
+function beforeFailedAttempt({ store }: App, lesson: Lesson, progress: LessonProgress): Cursor | null {
+  const session = store.getState()
+  const { trace } = currentBranch(session)
+  const task = lesson.parts[progress.part]?.task
+  const stop = progress.partPositions[progress.part]?.stop
+  const attempt = progress.strayActions.find((ordinal) => stop && ordinal > stop.ordinal)
+  if (!task || attempt === undefined || attempt > session.cursor.ordinal) return null
+  // A task may wait for an event that comes long after the right action.
+  const maySucceed =
+    trace.nameAt(attempt) === task.solution.do && task.event.type !== 'action' && !findDifference(trace, attempt, task)
+  if (maySucceed || !areEffectsSimulated(trace, attempt)) return null
+  const at = (trace.at[attempt] as number) - 1
+  return { ordinal: trace.ordinalAt(at), at }
 }
 
 function isSyncSuspended({ panels }: App, lesson: Lesson): boolean {

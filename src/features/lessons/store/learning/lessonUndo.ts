@@ -7,8 +7,7 @@
  */
 import { sameJson } from '#base/json.ts'
 import { RUN_START } from '#views/subjects/momentSearch.ts'
-import { isScripted } from '#features/lessons/views/lessonProgress.ts'
-import type { Lesson } from '#model/lesson/document.ts'
+import { isScripted, type Lesson } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { App } from '#store/app.ts'

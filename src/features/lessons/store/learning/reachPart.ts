@@ -7,11 +7,10 @@
 import {
   causingAction,
   findPartPositions,
-  isScripted,
   TASK_EFFECT_MS,
   withoutUserActionsAfter,
 } from '#features/lessons/views/lessonProgress.ts'
-import type { Lesson, LessonAction, Task } from '#model/lesson/document.ts'
+import { isScripted, type Lesson, type LessonAction, type Task } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
 import { currentBranch, type Cursor } from '#store/session/session.ts'

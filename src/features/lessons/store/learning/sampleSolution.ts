@@ -4,7 +4,7 @@
  */
 import { sameJson } from '#base/json.ts'
 import { findPartPositions, type PartPosition } from '#features/lessons/views/lessonProgress.ts'
-import type { Lesson } from '#model/lesson/document.ts'
+import { isScripted, type Lesson } from '#model/lesson/document.ts'
 import { type Bilingual, lessonText } from '#model/lesson/text.ts'
 import { documentLang } from '#content/locales/languages.ts'
 import type { GoalSolution } from '#model/lesson/goal.ts'
@@ -46,11 +46,12 @@ export function solvedRun(
     const stop = positions[part]?.stop
     if (!solved || !task || !stop) continue
     // The goal's moment may follow the task's, so the solution may do the task later than this run did.
-    const isOwnCopy = (action: Action): boolean =>
-      sameJson(action, { ...task.solution, atMs: action.atMs }) &&
-      !lesson.scenario.actions?.some((other) => sameJson(other, action))
+    const isCopyOfTask = (action: Action): boolean => sameJson(action, { ...task.solution, atMs: action.atMs })
     const doesTask = (action: Action): boolean =>
-      action.do === task.solution.do && action.atMs > stop.at && (action.atMs <= goalMs || isOwnCopy(action))
+      action.do === task.solution.do &&
+      action.atMs > stop.at &&
+      !isScripted(lesson, action) &&
+      (action.atMs <= goalMs || isCopyOfTask(action))
     if (!solved.actions?.some(doesTask)) solved = withAction(solved, { ...task.solution, atMs: stop.at + 1 } as Action)
   }
   return solved

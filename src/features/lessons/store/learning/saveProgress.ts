@@ -1,8 +1,10 @@
 /** Records a learner's progress through the parts of each lesson. Loaded on demand with the lessons. */
 import { sameJson } from '#base/json.ts'
+import { hashText } from '#base/rng.ts'
+import { LESSONS } from '#features/lessons/content/lessons/index.ts'
 import { scoredParts } from '#features/lessons/facts/questions.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import type { GivenAnswers } from '#model/lesson/givenAnswers.ts'
+import { countedAnswers, type GivenAnswers, isAnswered } from '#model/lesson/givenAnswers.ts'
 import { STORES_WORK } from '#store/standalone.ts'
 import { type LearningStore, type LessonRecord, NOTHING_LEARNT } from './learning.ts'
 
@@ -13,35 +15,50 @@ function updateRecord(store: LearningStore, id: string, change: (before: LessonR
   if (!sameJson(before, after)) store.setState({ lessons: { ...lessons, [id]: after } })
 }
 
-/** A guess can still change, and a skipped question can still be answered. */
-function judgedOnly(answers: GivenAnswers = {}): GivenAnswers {
-  return Object.fromEntries(Object.entries(answers).filter(([, { index, isJudged }]) => isJudged && index !== null))
+export function isListed({ id }: Lesson): boolean {
+  return LESSONS.some((listed) => listed.id === id)
+}
+
+/** The key of a lesson's record. A trainer's lesson has no id, and counts as another one if its questions are edited. */
+export function recordKeyOf({ id, title, parts }: Lesson): string {
+  if (id !== undefined) return id
+  const questions = parts.map(({ question }) => [question?.text, question?.answers?.map(({ text }) => text)])
+  return `shared-${hashText(JSON.stringify([title, questions]))}`
 }
 
 /**
- * Records the part reached, and the answers if there are any to record. A lesson is completed at its last part, once
- * every question is answered.
+ * Records the part reached, and the answers. A lesson is completed at its last part, once every question is answered.
+ * `isRecordedRun`: whether a reload should restore these answers.
  */
-export function saveProgress(store: LearningStore, lesson: Lesson, partIndex: number, answers?: GivenAnswers): void {
-  if (lesson.id === undefined) return
-  const questions = scoredParts(lesson)
-  updateRecord(store, lesson.id, (before) => {
+export function saveProgress(
+  store: LearningStore,
+  lesson: Lesson,
+  partIndex: number,
+  answers: GivenAnswers = {},
+  isRecordedRun = true,
+): void {
+  updateRecord(store, recordKeyOf(lesson), (before) => {
     const reached = Math.max(before.reached, partIndex + 1)
-    const answered = questions.filter(
-      (part) => before.answered?.includes(part) || Number.isInteger(answers?.[part]?.index),
-    )
-    const done = before.done || (reached >= lesson.parts.length && answered.length === questions.length)
-    if (questions.length === 0) return { reached, done }
-    const firstAnswers = { ...judgedOnly(answers), ...judgedOnly(before.answers), ...before.firstAnswers }
-    return { reached, done, answered, answers: answers ?? before.answers ?? {}, firstAnswers }
+    const firstAnswers = countedAnswers(before.firstAnswers, answers)
+    const isAllAnswered = scoredParts(lesson).every((part) => isAnswered(firstAnswers[part]))
+    const done = before.done || (reached >= lesson.parts.length && isAllAnswered)
+    if (Object.keys(firstAnswers).length === 0) return { reached, done }
+    return { reached, done, firstAnswers, ...(isRecordedRun && { answers }) }
   })
 }
 
-const hasAnswer = (answers: GivenAnswers = {}): boolean => Object.values(answers).some(({ index }) => index !== null)
+/** A goal that was solved once stays solved. */
+export function saveGoal(store: LearningStore, lesson: Lesson, part: number, isSolved: boolean): void {
+  updateRecord(store, recordKeyOf(lesson), ({ solvedGoals }) => ({
+    solvedGoals: { ...solvedGoals, [part]: isSolved || solvedGoals?.[part] === true },
+  }))
+}
+
+const hasAnswer = (answers: GivenAnswers = {}): boolean => Object.values(answers).some(isAnswered)
 
 /**
  * Records the workspace (the saved scenario with the user's edits) in which a lesson continues; its key is `run`. One
- * without `answers` does not replace one that has some, or a look at a finished lesson would erase its result.
+ * without `answers` does not replace one that has some, or a look at a finished lesson would lose its place.
  * Returns whether the workspace is the recorded one.
  */
 export function saveLessonWorkspace(

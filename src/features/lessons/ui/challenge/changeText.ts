@@ -11,7 +11,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { actionLabel } from '#ui/acting/actionLabel.ts'
 import { replacedDefinition } from '#features/lessons/facts/replacedDefinition.ts'
-import { appChangeTexts, settingText, valueText } from './changedFields.ts'
+import { appChangeTexts, editorLabel, settingText, valueText } from './changedFields.ts'
 import { timeText } from './goalText.ts'
 
 const MAX_LISTED = 3
@@ -27,7 +27,7 @@ function parameterTexts(words: Words, action: Action, trace: TraceStore): readon
   if (action.do === 'addAgent') return Object.entries(action.agent.attributes ?? {}).map((pair) => pair.join(' '))
   if (action.do !== 'updateApp')
     return PARAMETERS.filter((key) => fieldOf(action, key)).map(
-      (key) => `${key} ${valueText(words, fieldOf(action, key))}`,
+      (key) => `${editorLabel(words, key)} ${valueText(words, fieldOf(action, key))}`,
     )
   const stored = appAt(trace, action.framework, String(action.app['id']), trace.ordinalAt(action.atMs - 1))
   const before = asObject(stored?.point.app)

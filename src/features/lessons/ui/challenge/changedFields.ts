@@ -1,7 +1,7 @@
 /** Describes changed values of an app or a scenario by the labels of their form fields, or else by their JSON keys. */
 import type { Words } from '#content/locales/words.ts'
 import { type ChangedValue, changedValues } from '#views/compare/edits.ts'
-import { type AppFormField, type AppJson, SECTIONS } from '#ui/panels/act/submit/appForm.ts'
+import { type AppFormField, type AppJson, fieldOfPath, SECTIONS } from '#ui/panels/act/submit/appForm.ts'
 
 const MAX_VALUE_LENGTH = 40
 
@@ -12,7 +12,7 @@ export function valueText(words: Words, value: unknown): string {
 }
 
 /** The scenario editor's label for a key, without a unit. */
-function editorLabel(words: Words, key: string): string | undefined {
+export function editorLabel(words: Words, key: string): string | undefined {
   const [editor, whatIf] = [words.with('editor').t, words.with('whatIf').t]
   const labels = new Map([
     ['offerTimeoutMs', whatIf('name.offerTimeout')],
@@ -48,10 +48,28 @@ export function settingText(words: Words, { name, path, left, right }: ChangedVa
   return `${place} ${values.join(' → ')}`
 }
 
+/** Keeps a unit, as in "Interval, s", and drops an instruction, as in "Arguments, one per line". */
+function fieldName(words: Words, id: string): string {
+  return words
+    .with('submit')
+    .maybe(`submit.${id}`, {}, id)
+    .replace(/[,，].{4,}$/, '')
+}
+
+/** What the app form calls a key: its field, or the section that has the fields of its members. */
+export function appKeyLabel(words: Words, keys: readonly (string | number)[]): string | undefined {
+  const path = `/${keys.filter((key) => !/^\d+$/.test(String(key))).join('/')}`
+  const isInside = (field: AppFormField): boolean => field.paths.some((one) => one.startsWith(`${path}/`))
+  const section = SECTIONS.find(({ fields }) => fields.filter(isInside).length > 1)
+  // The fields of `behavior` are variables too.
+  if (section && section.id !== 'behavior') return words.with('submit').t(`submit.${section.id}`)
+  const field = fieldOfPath(path) ?? APP_FIELDS.find(isInside)
+  return field && fieldName(words, field.id)
+}
+
 function fieldText(words: Words, { id, kind, choices }: AppFormField, before: string, after: string): string {
   const { maybe } = words.with('submit')
-  // Keeps a unit, as in "Interval, s", and drops an instruction, as in "Arguments, one per line".
-  const name = maybe(`submit.${id}`, {}, id).replace(/[,，].{4,}$/, '')
+  const name = fieldName(words, id)
   const [from = '', to = ''] = [before, after].map((text) => {
     const value = text || (choices?.[0] ?? '')
     return value && valueText(words, choices ? maybe(`submit.${id}.${value}`, {}, value) : value.replaceAll('\n', '; '))
@@ -64,7 +82,7 @@ function fieldText(words: Words, { id, kind, choices }: AppFormField, before: st
 }
 
 /** Variables are listed one by one instead. */
-const APP_FIELDS = SECTIONS.filter(({ id }) => id !== 'env' && id !== 'behavior').flatMap(({ fields }) => fields)
+const APP_FIELDS = SECTIONS.filter(({ id }) => id !== 'env').flatMap(({ fields }) => fields)
 
 /** Marathon adds or drops these keys of a health check by itself, depending on its protocol and the app's ports. */
 const IMPLIED_KEYS: readonly unknown[] = ['portIndex', 'ignoreHttp1xx', 'delaySeconds', 'ipProtocol']
@@ -81,9 +99,17 @@ export function appChangeTexts(words: Words, before: AppJson, after: AppJson): r
       ? { ...explained, healthChecks: after['healthChecks'] }
       : field.write(explained, field.read(after))
   }
-  const isEmpty = (value: unknown): boolean => value === undefined || (Array.isArray(value) && value.length === 0)
+  const isEmpty = (value: unknown): boolean =>
+    value === undefined || value === false || (Array.isArray(value) && value.length === 0)
   const isImplied = ({ path, left, right }: ChangedValue): boolean =>
     IMPLIED_KEYS.includes(path.at(-1)) ? [left, right].some(isEmpty) : [left, right].every(isEmpty)
   const others = changedValues(explained, after).filter((change) => !isImplied(change))
-  return [...texts, ...others.map((change) => settingText(words, change))]
+  return [...texts, ...others.map((change) => otherChangeText(words, change))]
+}
+
+/** A change that no single field shows, such as one variable or one of several health checks. */
+function otherChangeText(words: Words, change: ChangedValue): string {
+  const [top = '', ...members] = change.name.split('.')
+  const label = appKeyLabel(words, [top]) ?? top
+  return settingText(words, { ...change, name: [label, ...members].join('.') })
 }

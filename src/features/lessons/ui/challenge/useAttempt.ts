@@ -1,7 +1,7 @@
 /** The state of a learner's attempt at a challenge: a lesson whose `goal` the edited scenario must meet. */
 import { isSampleSolution } from '#features/lessons/store/learning/sampleSolution.ts'
 import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
-import { saveProgress } from '#features/lessons/store/learning/saveProgress.ts'
+import { saveGoal, saveProgress } from '#features/lessons/store/learning/saveProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { Goal, Verdict } from '#model/lesson/goal.ts'
 import { useApp, useBranch, useSession } from '#ui/widgets/context.ts'
@@ -41,10 +41,17 @@ export function useAttempt(lesson: Lesson, goal: Goal): Attempt {
   const isWatched = useSession((session) => isSampleSolution(session, lesson))
   const attempt = attemptOf(useVerdict(goal, lesson.scenario), goal, isWatched)
   const [initialDocument] = useState(document)
-  const isSolvedByUser = attempt.outcome === 'solved' && document !== initialDocument
+  const isSolved = attempt.outcome === 'solved'
+  const isSolvedByUser = isSolved && document !== initialDocument
   useEffect(() => {
     // Only built-in challenges, with an id and a difficulty, are saved. Each has one part, so part 0 completes it.
     if (isSolvedByUser && lesson.difficulty) saveProgress(learnerProgressStore(app), lesson, 0)
   }, [app, lesson, isSolvedByUser])
+  const isJudged = attempt.verdict !== null
+  useEffect(() => {
+    if (!isJudged || lesson.difficulty || app.panels.getState().editor !== null) return
+    const part = lesson.parts.findIndex((one) => one.goal === goal)
+    saveGoal(learnerProgressStore(app), lesson, part, isSolved)
+  }, [app, lesson, goal, isJudged, isSolved])
   return attempt
 }

@@ -12,6 +12,7 @@ it.each([
 ])('offers a lesson again or not, if it %s', async (_, leave, isOffered) => {
   const { app } = await renderInApp(<ClosedLesson />)
   rememberClosedLessons(app)
+  act(() => app.store.setState({ embed: true }))
   act(() => void beginLesson(app, GOAL_LESSON))
   act(() => void leave(app))
   expect(screen.queryByText('Start the lesson again') !== null).toBe(isOffered)

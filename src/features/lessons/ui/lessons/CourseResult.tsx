@@ -1,4 +1,4 @@
-/** At the end of the course: what is left of it, and a button that copies the answers of all its lessons. */
+/** What is left of the course, and a button that copies the answers of all its lessons. */
 import { loadCourse } from '#features/lessons/content/lessons/index.ts'
 import { courseResultText } from '#features/lessons/store/learning/courseResult.ts'
 import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'

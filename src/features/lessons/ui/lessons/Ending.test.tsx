@@ -5,7 +5,7 @@ import { DEMO } from '#features/lessons/content/lessons/demo.ts'
 import { COURSE, loadCourse } from '#features/lessons/content/lessons/index.ts'
 import { WHO_IS_NEXT } from '#features/lessons/content/lessons/who-is-next.ts'
 import { scoredParts } from '#features/lessons/facts/questions.ts'
-import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
+import { learnerProgressStore, parseLearning } from '#features/lessons/store/learning/learning.ts'
 import { hasEnding, type Lesson } from '#model/lesson/document.ts'
 import { renderInApp } from '#ui/render.fixture.tsx'
 import { Ending } from './Ending.tsx'
@@ -91,7 +91,7 @@ it('copies the whole course at its last ending, and counts the lessons that are 
   const recordOf = ({ parts }: Lesson) => ({
     reached: parts.length,
     done: true,
-    answers: { ...parts.map(() => judged(0)) },
+    firstAnswers: { ...parts.map(() => judged(0)) },
   })
   const lessons = Object.fromEntries(finished.map((lesson) => [lesson.id, recordOf(lesson)]))
   act(() => learnerProgressStore(app).setState({ lessons }))
@@ -103,13 +103,15 @@ it('copies the whole course at its last ending, and counts the lessons that are 
   expect(text).not.toContain('Skipped')
   const rightCount = text.match(/Correct: /g).length
   const answerCount = rightCount + text.match(/Wrong: /g).length
-  expect(text.split('\n')[1]).toBe(`Total: ${rightCount} of ${answerCount} answers right on the first try`)
+  expect(text.split('\n')[1]).toBe(
+    `Total: ${rightCount} of ${answerCount + 3} questions right on the first try, 3 not answered`,
+  )
 })
 
 it('does not call a question skipped that was answered before the lesson was started again', async () => {
   const { app, user } = await showEnding(WHO_IS_NEXT)
   const demo = { reached: DEMO.parts.length, done: true, answered: scoredParts(DEMO), answers: {} }
-  act(() => learnerProgressStore(app).setState({ lessons: { demo } }))
+  act(() => learnerProgressStore(app).setState(parseLearning(JSON.stringify({ version: 1, lessons: { demo } }))))
   const [, ofDemo] = (await copiedResult(user)).split('\n\n')
   expect(ofDemo.match(/Answered in an earlier attempt/g)).toHaveLength(2)
   expect(ofDemo).not.toMatch(/Skipped|0 of 2/)

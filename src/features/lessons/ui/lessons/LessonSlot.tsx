@@ -28,7 +28,7 @@ export function LessonSlot(): ReactNode {
   useEffect(() => {
     if (STARTED.has(app)) return
     STARTED.add(app)
-    if (app.store.getState().embed) rememberClosedLessons(app)
+    rememberClosedLessons(app)
     void resumeLesson(app)
   }, [app])
   return lesson ? <LessonRunner lesson={lesson} /> : null

@@ -13,6 +13,7 @@ import {
 import { withProgress } from '#features/lessons/store/learning/learningMerge.ts'
 import { beginLesson, continueLesson } from '#features/lessons/store/learning/lessonOpening.ts'
 import { clearLearning } from '#features/lessons/store/learning/saveProgress.ts'
+import { isAnswered } from '#model/lesson/givenAnswers.ts'
 import { continueAt, progressStateOf } from '#model/lesson/progress.ts'
 import { applyHandover } from '#store/session/handover.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -26,6 +27,7 @@ import { Icon } from '#ui/widgets/Icon.tsx'
 import { askForFiles } from '#ui/widgets/askForFiles.ts'
 import { useApp, useWords } from '#ui/widgets/context.ts'
 import { OwnLessons } from '../editor/OwnLessons.tsx'
+import { CourseResult } from './CourseResult.tsx'
 import styles from './learn.module.css'
 import { LessonPicture } from './LessonPicture.tsx'
 
@@ -94,11 +96,12 @@ function LessonItem({ lesson, progress, isNext }: LessonItemProps): ReactNode {
   const state = progressStateOf(lesson.parts.length, progress)
   const isBegun = progress !== undefined && !progress.done
   const action = t(isBegun ? 'goOn' : progress ? 'lesson.again' : 'lesson.begin')
+  const answeredCount = scoredParts(lesson).filter((part) => isAnswered(progress?.firstAnswers?.[part])).length
   const status = {
     // The demo's title has its duration.
     new: lesson.id === DEMO_ID ? documentText(lesson.subtitle, lang) : t('minutes', { count: lessonMinutes(lesson) }),
     started: t('lesson.reached', { n: progress?.reached ?? 0, of: lesson.parts.length }),
-    seen: t('lesson.seen', { n: progress?.answered?.length ?? 0, of: scoredParts(lesson).length }),
+    seen: t('lesson.seen', { n: answeredCount, of: scoredParts(lesson).length }),
     completed: t('lesson.done'),
   }[state]
   return (
@@ -170,6 +173,7 @@ export function Lessons(): ReactNode {
         <h3>{t('learn.course')}</h3>
         <p>{t('learn.course.text', { minutes: courseMinutes(course) })}</p>
         <ol>{course.map(itemOf)}</ol>
+        {course.some(({ id }) => saved[id]) ? <CourseResult /> : null}
       </section>
       <div className={styles.topics}>
         {TOPICS.map(({ id: topic, lessons: ids }) => (

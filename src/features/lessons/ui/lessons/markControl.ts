@@ -25,11 +25,15 @@ function find(control: Control): Element | undefined {
   return 'value' in field && field.value === control.wanted ? undefined : field
 }
 
-function reveal(element: Element): void {
+function reveal(element: Element, isTyping: boolean): void {
   element.closest(FOLDED)?.parentElement?.setAttribute('open', '')
   // A field's label and hint must be in view with it.
   const block = element.closest('[role=dialog] form') ? 'center' : 'nearest'
-  requestAnimationFrame(() => element.scrollIntoView({ block }))
+  requestAnimationFrame(() => {
+    element.scrollIntoView({ block })
+    // The learner may still be typing in another field.
+    if (isTyping) document.activeElement?.scrollIntoView({ block: 'nearest' })
+  })
 }
 
 /** Returns a function that removes the mark. */
@@ -37,28 +41,29 @@ export function markNextControl(controls: readonly Control[]): () => void {
   let marked: Element | undefined
   // Its panel may still be growing, or be pushed aside by another one.
   const resizes = new ResizeObserver(() => marked?.scrollIntoView({ block: 'nearest' }))
-  const update = (): void => {
+  const update = (isTyping = false): void => {
     const next = controls.map(find).findLast(Boolean)
     // Redrawing an SVG element removes the attribute, so it is set again.
     next?.toggleAttribute(ATTRIBUTE, true)
     if (next === marked) return
     marked?.removeAttribute(ATTRIBUTE)
     marked = next
-    if (next) reveal(next)
+    if (next) reveal(next, isTyping)
     resizes.disconnect()
     for (const panel of next?.closest('aside')?.querySelectorAll('section') ?? []) resizes.observe(panel)
   }
   // A menu has `data-placed` once it is shown.
-  const observer = new MutationObserver(update)
+  const observer = new MutationObserver(() => update())
+  const onInput = (): void => update(/* isTyping */ true)
   observer.observe(document.body, {
     childList: true,
     subtree: true,
     attributeFilter: [ATTRIBUTE, 'open', 'data-placed'],
   })
-  document.addEventListener('input', update)
+  document.addEventListener('input', onInput)
   update()
   return () => {
-    document.removeEventListener('input', update)
+    document.removeEventListener('input', onInput)
     observer.disconnect()
     resizes.disconnect()
     // A section that was unfolded for the task would push the next part's subjects out of view.

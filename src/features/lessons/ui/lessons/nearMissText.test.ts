@@ -21,6 +21,11 @@ it.each([
   ['force', 'tick “Override a deployment'],
   ['process.metadata.name', '“Name”'],
   ['app.cmd', '“Command”'],
+  ['app.upgradeStrategy.minimumHealthCapacity', 'You did not set “Minimum health capacity”'],
+  ['app.container.docker.image', '“Docker image”'],
+  ['app.unreachableStrategy.inactiveAfterSeconds', '“Wait if unreachable'],
+  ['healthChecks', '“Health check”'],
+  ['portDefinitions', '“Ports'],
   ['instances', '“Instances”'],
 ])('calls %s by its label', (key, text) => {
   expect(nearMissText(words, { is: 'value', key, given: '""', asked: 'true' })).toContain(text)

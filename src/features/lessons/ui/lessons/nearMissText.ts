@@ -1,6 +1,7 @@
 /** Says how a learner's action differs from the one that a task asks for, in the words of the form that they used. */
 import type { Words } from '#content/locales/words.ts'
 import type { Difference } from '#features/lessons/narration/unaskedChanges.ts'
+import { appKeyLabel } from '../challenge/changedFields.ts'
 
 /** The checkbox that gives a key of an action the asked value, if there is one. */
 function checkboxLabel(words: Words, key: string, asked: string): string | null {
@@ -12,8 +13,9 @@ function checkboxLabel(words: Words, key: string, asked: string): string | null 
 function fieldLabel(words: Words, key: string): string {
   if (key === 'process.metadata.name') return words.with('work').t('name')
   if (key === 'process.spec.instance') return words.with('work').t('count.process')
+  const appKey = key.replace(/^app\./, '')
   const inActionForm = words.with('operate').maybe(`key.${key}`, {}, key)
-  return words.with('submit').maybe(`submit.${key.replace(/^app\./, '')}`, {}, inActionForm)
+  return appKeyLabel(words, appKey.split('.')) ?? words.with('submit').maybe(`submit.${appKey}`, {}, inActionForm)
 }
 
 export function nearMissText(words: Words, difference: Difference | null): string {
@@ -23,5 +25,6 @@ export function nearMissText(words: Words, difference: Difference | null): strin
   const key = fieldLabel(words, difference.key)
   if (difference.is === 'unasked') return t('nearMiss.unasked', { key })
   const label = checkboxLabel(words, difference.key, difference.asked)
-  return label === null ? t('nearMiss.value', { ...difference, key }) : t('nearMiss.unticked', { label })
+  if (label !== null) return t('nearMiss.unticked', { label })
+  return t(difference.given === '""' ? 'nearMiss.unset' : 'nearMiss.value', { ...difference, key })
 }

@@ -33,7 +33,12 @@ export function useShowSubjectPanels(
       isTaskInCluster: taskPanel === 'cluster',
     }
     // Flow has the hosts and the shares in its boxes. Its list of apps takes the cluster's place.
-    const usedInFlow = { ...used, order: false, cluster: has('app'), timeline: has('track', 'bar') }
+    const usedInFlow = {
+      ...used,
+      order: false,
+      cluster: has('app') || goal !== undefined,
+      timeline: has('track', 'bar'),
+    }
     panels.setState({ lessonPanels: keepsWholePage ? null : isFlow ? usedInFlow : used })
     // The lab opens on the shares wherever frameworks compete, which would distract from a lesson on something else.
     const mayShowShares = keepsWholePage || lesson.parts.some((part) => hasSubjectKind(part, 'share'))
@@ -41,7 +46,7 @@ export function useShowSubjectPanels(
     const tab = used.order || taskPanel === 'shares' ? 'shares' : mayShowShares || columnTab ? null : 'machines'
     if (tab) panels.setState({ columnTab: tab })
     return () => panels.setState((now) => ({ lessonPanels: null, ...(now.columnTab === tab && { columnTab }) }))
-  }, [panels, lesson, isPresenting, isFlow, keepsWholePage, subjects, taskPanel])
+  }, [panels, lesson, isPresenting, isFlow, goal, keepsWholePage, subjects, taskPanel])
 }
 
 /** Marks the subjects of the part, or of the chosen answer's outcome, while the run stands there. Returns them. */

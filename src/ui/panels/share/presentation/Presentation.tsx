@@ -3,6 +3,7 @@
  * the page or in a separate window; B blanks the screen; Esc ends the presentation and restores the page.
  */
 import { pressNext } from '#features/lessons/store/learning/lessonNext.ts'
+import { beginLessonAfter } from '#features/lessons/store/learning/lessonOpening.ts'
 import { goToPart, pressBack } from '#features/lessons/store/learning/lessonPlay.ts'
 import { LessonRunner } from '#features/lessons/ui/lessons/LessonSlot.tsx'
 import { hasSubjectKind } from '#model/lesson/document.ts'
@@ -145,6 +146,7 @@ export function Presentation(): ReactNode {
     else if (command === 'first') void (lesson ? goToPart(app, 0) : runCommand(app, 'toStart'))
     else if (command === 'last') void (lesson ? goToPart(app, lesson.parts.length - 1) : runCommand(app, 'toEnd'))
     else if (command === 'play') runCommand(app, 'play')
+    else if (lesson && command === 'forward' && app.panels.getState().isAtEnding) void beginLessonAfter(app, lesson)
     else if (lesson) void (command === 'forward' ? pressNext(app) : pressBack(app))
     else if (command === 'forward') app.playback.playLaunchStep(app.reducedMotion())
     else app.playback.previousLaunchStep()
