@@ -1,34 +1,8 @@
-import type { Page } from '@playwright/test'
-import { Mesoscope } from '../pages/mesoscope.ts'
-import { Overview } from '../pages/overview.ts'
+import { actionsIn, addEntry, causeOutage, entryIn, whatIfIn } from '../pages/history.ts'
 import { LAPTOP } from '../pages/windows.ts'
 import { expect, test } from '../test.ts'
 
 test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' } })
-
-const actionsIn = (page: Page) => page.evaluate(() => window.mesoscope.getState().scenario.actions ?? [])
-const entryIn = (page: Page): Promise<number> => page.evaluate(() => history.state.index)
-const whatIfIn = (page: Page) => page.locator('[data-what-if]').first()
-
-/** Waits until the change has its history entry. */
-async function addEntry(page: Page, change: () => Promise<void>): Promise<void> {
-  const before = await entryIn(page)
-  await change()
-  await expect.poll(() => entryIn(page)).toBe(before + 1)
-}
-
-/** Submits an app, and powers off its host. */
-async function causeOutage(mesoscope: Mesoscope): Promise<void> {
-  const { page, caption } = mesoscope
-  const overview = new Overview(mesoscope)
-  await overview.open()
-  await addEntry(page, () => page.locator('form [type=submit]').click())
-  await overview.skipToResult()
-  await addEntry(page, () => overview.experiment('Power off').click())
-  await expect(overview.experiment('Power off agent-1')).toBeHidden()
-  await overview.skipToResult()
-  await expect(caption).toContainText('was down')
-}
 
 test('Back closes What if, a dialog and a presentation before it undoes an action, and the plain address continues the run', async ({
   mesoscope,
