@@ -72,8 +72,8 @@ export default defineConfig(({ mode }) => ({
   test: {
     setupFiles: ['tools/propertySeed.mjs'],
     coverage: { provider: 'v8', include: ['src/**'] },
-    // A bound for what hangs, not a measure of speed: the machines are noisy, and the browsers go first.
-    testTimeout: 300_000,
+    // A bound for what hangs, not a measure of speed: the machines are noisy.
+    testTimeout: 120_000,
     hookTimeout: 120_000,
     // Simulations make many short-lived objects; a larger young generation halves the time of garbage collection.
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],

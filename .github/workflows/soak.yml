@@ -33,6 +33,8 @@ jobs:
           SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
           # The tests of sentences and causes keep their fixed seeds here. The job below gives them today's.
           RUN_SEED: '1'
+          # Each browser test gets a new tab, so that no test depends on what a reused tab has cached.
+          E2E_REUSE: '0'
       - name: Check that today's runs end and resume correctly
         if: ${{ !cancelled() && matrix.shard == 1 }}
         run: npx vitest run --mode all src/verification/truth/runEnd.test.ts src/narration/chapters/resume.test.ts
