@@ -12,7 +12,7 @@ import { chapterRecords } from './summary.ts'
 import { savedRun, seeds } from '#verification/truth/seeds.fixture.ts'
 import { generatedRuns } from '#verification/truth/generatedRuns.fixture.ts'
 
-const SEEDS = seeds(6)
+const SEEDS = seeds(2, { nightly: 6 })
 
 /** Everything that the page shows at a cursor. `completeOrdinal` tells whether more will merge into a row, and is left out. */
 function shownAt(overview, cursor) {

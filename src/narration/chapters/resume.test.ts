@@ -23,7 +23,7 @@ import { overviewIn, scenarioOf } from './overview.fixture.ts'
 import { chapterStarts, scanOf } from './overview.ts'
 import { chapterRecords } from './summary.ts'
 
-const SEEDS = seeds(6)
+const SEEDS = seeds(2, { nightly: 6 })
 const framework = 'marathon'
 const EDITS = [
   { do: 'submitApp', framework, app: { id: '/late', cmd: 'sleep 1000', instances: 2 } },

@@ -27,7 +27,7 @@ import { appStatusText } from '../panels/inspect/apps/statusLine.ts'
 import { WordsContext } from '../widgets/context.ts'
 
 const SEED_WITH_BATCH_JOB = 20_830_002
-const SEEDS = [...new Set([...seeds(12), SEED_WITH_BATCH_JOB])]
+const SEEDS = [...new Set([...seeds(4, { nightly: 12 }), SEED_WITH_BATCH_JOB])]
 
 /** “2 of 3”, “4 serving”, “has 4 instances”, “is running: 3 instances”, “: 1 on a, 2 on b”, or “down”. */
 function firstCount(text: string): number | null {

@@ -84,7 +84,7 @@ async function expectOneResult(scenarioId, actionCount, begin) {
   for (const [name, way] of Object.entries(WAYS)) expect(await resultsBy(name, way, expected), name).toEqual(expected)
 }
 
-it.each(seeds(3))('generated actions, seed %i', { timeout: 120_000 }, (seed) =>
+it.each(seeds(1, { nightly: 3 }))('generated actions, seed %i', { timeout: 120_000 }, (seed) =>
   expectOneResult('playground', ACTIONS, (user) => {
     const rng = makeRng(seed, 'ways')
     return () => randomEntry(user, rng).run()

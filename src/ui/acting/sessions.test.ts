@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { randomSession } from './randomSession.fixture.ts'
 import { seeds } from '#verification/truth/seeds.fixture.ts'
 
-const SEEDS = seeds(4)
+const SEEDS = seeds(2, { nightly: 4 })
 const ACTIONS = 8
 
 const textOf = ({ label, actionMs, at, lines, result }): string =>

@@ -183,7 +183,7 @@ function compareTimingWithHeadlines({ trace, scenario }): number {
 
 const subsetsOf = (items) => items.reduce((sets, item) => [...sets, ...sets.map((set) => [...set, item])], [[]])
 
-describe.each(seeds(6, { nightly: 60 }))('the rows of a busy run of seed %i', (seed) => {
+describe.each(seeds(2, { nightly: 60 }))('the rows of a busy run of seed %i', (seed) => {
   const run = once(() => read(busyRun(seed)))
 
   it('name the tasks, versions and states of their own messages', () => {
@@ -354,7 +354,7 @@ describe.each(seeds(6, { nightly: 60 }))('the rows of a busy run of seed %i', (s
   })
 })
 
-describe.each(seeds(4, { nightly: 40 }))('the rows of an interrupted launch of seed %i', (seed) => {
+describe.each(seeds(2, { nightly: 40 }))('the rows of an interrupted launch of seed %i', (seed) => {
   const steps = range(4, 13)
   const timedHeadlines: number[] = []
 

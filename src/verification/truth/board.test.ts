@@ -85,7 +85,7 @@ function expectToMatchTrace({ trace, steps, view }: ReturnType<typeof stepThroug
 }
 
 describe('the board has the states and transitions of the trace', () => {
-  it.each(seeds(12))('seed %i', (seed) => {
+  it.each(seeds(4, { nightly: 12 }))('seed %i', (seed) => {
     expectToMatchTrace(stepThrough(userRun(seed, { isVaried: seed % 3 === 0 }).document, VIEWS[seed % 4]))
   })
 

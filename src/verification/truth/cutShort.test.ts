@@ -8,7 +8,7 @@ import { chapterHeading } from '#narration/chapters/summary.ts'
 import { simulate } from '#sim/simulate.ts'
 import { max } from 'd3'
 import { describe, expect, it } from 'vitest'
-import { HAS_DEFAULT_SEEDS, savedRun, seeds } from './seeds.fixture.ts'
+import { HAS_NIGHTLY_SEEDS, savedRun, seeds } from './seeds.fixture.ts'
 import { userRun } from './userRun.fixture.ts'
 
 const WORDS = wordsFor('en', 'chapters')
@@ -61,11 +61,11 @@ function expectFinishedLinesToStay(document) {
       }
 }
 
-it.each(seeds(20, { nightly: 200 }))('a finished line has the same text at all later cuts: seed %i', (seed) => {
+it.each(seeds(6, { nightly: 200 }))('a finished line has the same text at all later cuts: seed %i', (seed) => {
   expectFinishedLinesToStay(userRun(seed).document)
 })
 
-it.runIf(HAS_DEFAULT_SEEDS)('the runs have many finished lines', () => {
+it.runIf(HAS_NIGHTLY_SEEDS)('the runs have many finished lines', () => {
   expect(comparedLines).toBeGreaterThan(500)
 })
 
@@ -76,7 +76,7 @@ describe('above 100 agents', () => {
     agents: [...document.agents, { id: 'small', count: 101, resources: 'cpus:0.25;mem:64' }],
   })
 
-  it.each(seeds(6, { nightly: 60 }))('a finished line has the same text at all later cuts: seed %i', (seed) => {
+  it.each(seeds(2, { nightly: 60 }))('a finished line has the same text at all later cuts: seed %i', (seed) => {
     expectFinishedLinesToStay(enlarged(userRun(seed).document))
   })
 

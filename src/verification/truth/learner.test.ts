@@ -11,7 +11,7 @@ import { untoldOutages } from './untoldOutages.fixture.ts'
 import { userRun } from './userRun.fixture.ts'
 
 const RUNS = [
-  ...seeds(16, { nightly: 40 }).map((seed, k) => [`seed ${seed}`, () => userRun(seed, { pace: 'hasty' }), k < 24]),
+  ...seeds(5, { nightly: 40 }).map((seed, k) => [`seed ${seed}`, () => userRun(seed, { pace: 'hasty' }), k < 24]),
   ...savedRunNames('advice').map((name) => [name, () => savedRun(name), false]),
 ]
 const CHANGES_TRIED = 4

@@ -7,7 +7,7 @@ import { CHECKS, claimsOf } from './recordedClaims.fixture.ts'
 import { seeds } from './seeds.fixture.ts'
 import { generatedRuns } from './generatedRuns.fixture.ts'
 
-const SEEDS = seeds(40)
+const SEEDS = seeds(12, { nightly: 40 })
 const STORED = ['lost-drain', 'just-marked', 'full-wait', 'second-host', 'one-for-all', 'old-count']
 
 const stored = (name: string) =>

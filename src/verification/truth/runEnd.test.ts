@@ -26,7 +26,7 @@ function endOf(document) {
   return { atMs: run.now, laterChanges }
 }
 
-const SEEDS = seeds(40)
+const SEEDS = seeds(12, { nightly: 40 })
 let endedRuns = 0
 
 it.each(SEEDS)('no task starts or stops after a run has ended by itself: seed %i', (seed) => {

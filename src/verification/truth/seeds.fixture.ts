@@ -10,6 +10,8 @@ const FIRST_SEED = Number(RUN_SEED || PROPERTY_SEED || 1)
 
 /** A check that the runs cover every case holds only for the default seeds. */
 export const HAS_DEFAULT_SEEDS = FIRST_SEED === 1 && !SEEDS
+/** For such a check in a test that runs only some of its seeds before a merge. */
+export const HAS_NIGHTLY_SEEDS = HAS_DEFAULT_SEEDS && Boolean(SOAK)
 
 /** fast-check wraps the error of a property. */
 const isAssertion = (error): boolean => (error.cause ?? error).name === 'AssertionError'

@@ -12,11 +12,12 @@ import { effectOfRemoval } from './experiments.fixture.ts'
 import { HAS_DEFAULT_SEEDS, savedRun, savedRunNames, seeds } from './seeds.fixture.ts'
 import { userRun } from './userRun.fixture.ts'
 
-/** The first runs with `Gpus` and with `InsufficientPorts`. */
-const RARE_SEEDS = HAS_DEFAULT_SEEDS ? [89, 138] : []
-const SEEDS = [...new Set([...seeds(70, { nightly: 200 }), ...RARE_SEEDS])]
+const FIRST_SEEDS = seeds(12, { nightly: 200 })
+/** Each has a cause that the first twelve runs lack, or in which removing it does not help. */
+const RARE_SEEDS = HAS_DEFAULT_SEEDS ? [14, 20, 23, 26, 27, 28, 35, 69, 89, 138] : []
+const SEEDS = [...new Set([...FIRST_SEEDS, ...RARE_SEEDS])]
 /** The service is checked twice a second, so only the first seeds get that check. */
-const WITH_SERVICE = SEEDS.slice(0, 24)
+const WITH_SERVICE = FIRST_SEEDS.slice(0, 24)
 
 const SAVED = savedRunNames('causes')
 const ALL = [...SEEDS, ...SAVED]

@@ -9,7 +9,7 @@ import type { DiagramRow } from './types.ts'
 import { seeds } from '#verification/truth/seeds.fixture.ts'
 import { generatedRuns } from '#verification/truth/generatedRuns.fixture.ts'
 
-const SEEDS = seeds(6)
+const SEEDS = seeds(2, { nightly: 6 })
 const BUILT_IN = ['bcs-crash', 'http-apis', 'agent-unreachable']
 const DEPTHS = [1, 2, 3] as const
 

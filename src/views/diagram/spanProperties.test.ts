@@ -11,7 +11,7 @@ const BUILT_IN = ['bcs-crash', 'bcs-stop', 'idea-10-crashes', 'idea-8-lost-messa
 const DRIVER_ONLY_SEED = 20_830_002
 /** A chapter begins while an executor's first message is in flight. */
 const EARLY_MESSAGE_SEED = 20_843_002
-const RUNS = [...seeds(8), DRIVER_ONLY_SEED, EARLY_MESSAGE_SEED, ...BUILT_IN]
+const RUNS = [...seeds(2, { nightly: 8 }), DRIVER_ONLY_SEED, EARLY_MESSAGE_SEED, ...BUILT_IN]
 const TRANSIENT = /^(?:execdriver|executor|task|process):/
 
 describe.each(RUNS)('the lifelines and bars of seed %s', (seed) => {

@@ -62,7 +62,7 @@ const isLaunch = ({ type, from, name }) =>
   type === 'sent' && from === 'master' && /^RunTask(?:Group)?Message$/.test(name)
 
 describe.each(Object.keys(GENERATORS))('Flow in a %s run', (kind) => {
-  describe.each(seeds(5, { nightly: 60 }))('of seed %i', (seed) => {
+  describe.each(seeds(2, { nightly: 60 }))('of seed %i', (seed) => {
     const run = once(() => {
       const document = GENERATORS[kind](seed)
       const flow = flowOf(document)

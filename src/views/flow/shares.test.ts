@@ -53,7 +53,7 @@ function competitionOf(seed) {
 
 const percentagesIn = (label) => [...label.matchAll(/(\d+)%/g)].map(([, percent]) => Number(percent))
 
-describe.each(seeds(6, { nightly: 60 }))('the shares in the competition of seed %i', (seed) => {
+describe.each(seeds(2, { nightly: 60 }))('the shares in the competition of seed %i', (seed) => {
   const competition = once(() => competitionOf(seed))
 
   it('are the allocator’s own in the boxes, and appear only while both schedulers want offers', () => {

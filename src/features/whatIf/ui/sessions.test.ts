@@ -29,7 +29,7 @@ function savedSession(name: string) {
 
 /** The seed also picks the row that is watched. */
 const SESSIONS = [
-  ...seeds(3).map((seed) => [`seed ${seed}`, seed, () => randomSession(seed, ACTIONS)]),
+  ...seeds(1, { nightly: 3 }).map((seed) => [`seed ${seed}`, seed, () => randomSession(seed, ACTIONS)]),
   ['a timer replaces instances long after the last action', 51, () => savedSession('late-replacement')],
 ]
 

@@ -73,7 +73,7 @@ async function takeLesson(lesson: Lesson, rng?: RngState): Promise<Cursor[]> {
 
 const undisturbedStops = new Map<Lesson, Promise<Cursor[]>>()
 
-describe.each(seeds(2, { nightly: 10 }))('seed %i', (seed) => {
+describe.each(seeds(1, { nightly: 10 }))('seed %i', (seed) => {
   it.each(lessons)('a learner who moves the timeline sees each part of $title.en at its moment', async (lesson) => {
     const undisturbed = await getOrAdd(undisturbedStops, lesson, () => takeLesson(lesson))
     expect(await takeLesson(lesson, makeRng(seed, lesson.title.en))).toEqual(undisturbed)
