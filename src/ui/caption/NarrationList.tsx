@@ -5,7 +5,6 @@ import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { colorVariables } from '../theme/fills.ts'
 import { useApp, useOpenPanels, useSession } from '../widgets/context.ts'
-import { onSingleClick } from '../widgets/doubleClick.ts'
 import { useScreenSize } from '../widgets/media.ts'
 import { Unbroken } from '../widgets/Unbroken.tsx'
 import { useOwnerColor } from '../widgets/useOwnerColor.ts'
@@ -48,7 +47,7 @@ export function NarrationList({ narration }: { readonly narration: Narration }):
                 type="button"
                 aria-current={line === current ? 'step' : undefined}
                 style={colorVariables(row.isTrouble ? 'var(--trouble)' : colorOf(row.owner))}
-                onClick={onSingleClick(() => pauseAt(ordinal))}
+                onClick={() => pauseAt(ordinal)}
               >
                 <b>{step}</b>{' '}
                 <span>

@@ -1,6 +1,7 @@
 /** A framed list of things to do next, one button in each row. */
 import type { ReactNode } from 'react'
 import styles from './choiceList.module.css'
+import { onSingleClick } from './doubleClick.ts'
 import { Icon } from './Icon.tsx'
 import { Unbroken } from './Unbroken.tsx'
 
@@ -22,12 +23,7 @@ function ChoiceButton(props: Choice): ReactNode {
   const { label, name, effect, price, run } = props
   const hasDescription = Boolean(effect || price)
   return (
-    <button
-      type="button"
-      aria-label={name}
-      // The second click of a double click may land on the list of the next result.
-      onClick={({ detail: clickCount }) => (clickCount > 1 ? undefined : run?.())}
-    >
+    <button type="button" aria-label={name} onClick={run && onSingleClick(run)}>
       <span>
         <Unbroken text={label} />
         {hasDescription ? (

@@ -3,17 +3,22 @@ import { fireEvent } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import { ignoreDoubleClicksBehindButtons } from './doubleClick.ts'
 
-const PAGE = `<div id="row"></div><button id="chapter"></button><button id="next"></button>
+const PAGE = `<div id="row"></div><button id="pause">Pause</button><button id="next">Next</button>
+  <button id="nextAnew">Next</button><button id="submit" type="submit"></button>
   <div role="dialog"><button id="scale"></button></div>
   <div role="menu"><div role="menuitem" id="submenu"></div><div role="menuitem" id="crash"></div></div>`
 
 it.each([
   ['row', 'row', true],
   ['scale', 'scale', true],
-  ['next', 'chapter', true],
+  ['next', 'next', true],
+  ['next', 'nextAnew', true],
+  ['next', 'pause', false],
+  ['row', 'pause', false],
+  ['submit', 'submit', false],
   ['next', 'row', false],
   ['next', 'scale', false],
-  ['scale', 'chapter', false],
+  ['scale', 'pause', false],
   ['submenu', 'crash', false],
 ])('a double click that begins on "%s" reaches "%s": %s', (firstId, secondId, isReached) => {
   const listen = vi.spyOn(document, 'addEventListener')

@@ -1,18 +1,33 @@
+const OVERLAYS = '[role$=dialog], [role=menu]'
+
+/** What a click has hit, as it was at that time. */
+function buttonOf({ target }: MouseEvent) {
+  const element = target instanceof Element ? target.closest('button, [role^=menuitem]') : null
+  if (!element) return null
+  const name = element.getAttribute('aria-label') ?? element.textContent
+  return { element, name, isInOverlay: element.closest(OVERLAYS) !== null }
+}
+
+type Hit = ReturnType<typeof buttonOf>
+
+function mayRepeat(first: Hit, second: Hit): boolean {
+  if (!first || !second) return first === second
+  if (second.element.matches('[type=submit]')) return false
+  if (first.element === second.element) return true
+  // On the page itself, a button such as Next may be rendered anew between quick clicks.
+  return first.name === second.name && !first.isInOverlay && !second.isInOverlay
+}
+
 /**
- * A button may disappear at the first click of a double click, for example with its dialog or its page of a menu. The
- * second click would then select text, move the playback position, or press a button that the user has not seen yet.
+ * The first click of a double click can put something else under the pointer. The second click would then select text,
+ * move the playback position, or press a button that the user has not seen yet. So it reaches only the same button.
  */
 export function ignoreDoubleClicksBehindButtons(): void {
-  let firstButton: Element | null = null
-  let wasInOverlay = false
+  let first: Hit = null
   const onMouseEvent = (event: MouseEvent): void => {
-    const button = event.target instanceof Element ? event.target.closest('button, [role^=menuitem]') : null
-    const isInOverlay = Boolean(button?.closest('[role$=dialog], [role=menu]'))
     const clickCount = event.detail
-    if (clickCount === 1 && event.type === 'mousedown') [firstButton, wasInOverlay] = [button, isInOverlay]
-    if (clickCount < 2 || !firstButton || button === firstButton) return
-    // On the page itself, quick clicks must keep working on a button that is rendered anew.
-    if (button && !wasInOverlay && !isInOverlay) return
+    if (clickCount === 1 && event.type === 'mousedown') first = buttonOf(event)
+    if (clickCount < 2 || mayRepeat(first, buttonOf(event))) return
     event.preventDefault()
     event.stopPropagation()
   }
@@ -20,7 +35,7 @@ export function ignoreDoubleClicksBehindButtons(): void {
     document.addEventListener(type, onMouseEvent, { capture: true })
 }
 
-/** For a button that can appear or change at the first click of a double click, as Power off becomes Restart. */
+/** For a button that stays after its first click, and must not act twice, such as Power off. */
 export const onSingleClick =
   (run: () => unknown) =>
   ({ detail }: { readonly detail: number }): void => {

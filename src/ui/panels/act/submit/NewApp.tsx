@@ -1,6 +1,6 @@
 /** The short form for a new app: examples that fill it in, its fields, and a forecast of whether it fits. */
 import type { Words } from '#content/locales/words.ts'
-import { type FormEvent, type MouseEvent, type ReactNode, useEffect, useId, useRef } from 'react'
+import { type FormEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 import { useEditedAction } from '../../../editing/editedAction.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
@@ -39,11 +39,6 @@ function ForecastOrError({ form, id }: { form: NewAppForm; id: string }): ReactN
       {text}
     </p>
   )
-}
-
-/** A double click's second click would submit another app, so this cancels it. */
-function ignoreSecondClick(event: MouseEvent): void {
-  if (event.detail > 1) event.preventDefault()
 }
 
 function Examples({ form }: { form: NewAppForm }): ReactNode {
@@ -116,7 +111,7 @@ export function ShortForm(): ReactNode {
       </div>
       <ForecastOrError form={form} id={messageId} />
       <div className={styles.buttons}>
-        <Button variant="primary" type="submit" data-first onClick={ignoreSecondClick}>
+        <Button variant="primary" type="submit" data-first>
           {edited?.saveLabel ?? t('submit')}
         </Button>
         <Button onClick={form.openFullDialog}>{t('more')}</Button>
