@@ -6,17 +6,25 @@ import { Phrases } from '#narration/text/phrases.ts'
 import { appIdOfAction } from '#model/marathon/appRequest.ts'
 import type { Branch } from '#store/session/session.ts'
 
-/** Why the cluster has refused an action. For a request that a deployment has locked out: why it was not forced. */
-export function refusalText(
-  words: Words,
-  { trace, scenario }: Pick<Branch, 'trace' | 'scenario'>,
-  action: { readonly do: string; readonly atMs?: number },
-  { status, reasons }: Refusal,
-): string {
+type Run = Pick<Branch, 'trace' | 'scenario'>
+
+interface RefusedAction {
+  readonly do: string
+  readonly atMs?: number
+}
+
+/** Whether a deployment has locked the request out, and it was not forced because that would leave work unfinished. */
+export function wasLeftUnforced({ trace, scenario }: Run, action: RefusedAction, { status }: Refusal): boolean {
   const { atMs = 0 } = action
   const moment = { trace, scenario, at: atMs, ordinal: trace.ordinalAt(atMs) }
-  if (status === 409 && decideForceAlone(moment, action).abandons !== null)
+  return status === 409 && decideForceAlone(moment, action).abandons !== null
+}
+
+/** Why the cluster has refused an action. For a request that a deployment has locked out: why it was not forced. */
+export function refusalText(words: Words, run: Run, action: RefusedAction, refusal: Refusal): string {
+  if (wasLeftUnforced(run, action, refusal))
     return words.t('notice.unsafeToOverride', { name: appIdOfAction(action) ?? '' })
+  const { reasons } = refusal
   const texts = reasons.map((reason) =>
     typeof reason === 'string' ? explainErrorKeys(words, reason) : new Phrases(words).refusal(reason),
   )

@@ -123,6 +123,7 @@ it.each([
   )
   onTestFinished(() => liveStore.setState({ shownIn: null }))
   act(() => liveStore.setState({ shownIn: { workspace: app.store.getState().workspace, branch: 'b0' } }))
+  screen.getByText(/leaves the live cluster as it is/)
   await edit(user)
   const { branches, current, notices } = app.store.getState()
   expect(branches.b0.document).toEqual(DOCUMENT)

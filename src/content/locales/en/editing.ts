@@ -24,6 +24,7 @@ export default {
   goThere: 'Go there',
   title: 'Edit “{action}”',
   save: 'Save',
+  opensBranch: 'A change here opens a branch in this page, and leaves the live cluster as it is.',
   'error.cpus': 'Enter a number above 0, such as 2 or 0.5.',
   'error.mem': 'Enter a size above 0, such as 512 MB or 8 GB.',
   'error.cpusOrZero': 'Enter 0 or a number of at least 0.001, such as 2.',

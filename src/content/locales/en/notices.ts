@@ -113,5 +113,6 @@ export default {
   'notice.actionImpossible': '“{action}” had no effect: {why}.',
   'notice.unsafeToOverride':
     'A deployment is upgrading {name}, or changes other apps too. Without force, Marathon refuses the request. With force, that deployment is never finished.',
+  'notice.force': 'Send it with force',
   'notice.actionRefused': '“{action}” was refused with status {status}: {why}.',
 } as const

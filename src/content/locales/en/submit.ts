@@ -9,6 +9,7 @@ export default {
   path: 'Start the path with /, as in /health.',
   other: 'Marathon does not accept this value: change it or leave it empty.',
   idIsFixed: 'An edit cannot change the ID. To use another ID, submit a new app.',
+  deleted: '{name} has been deleted in the meantime. Marathon would create it again.',
   sendAnyway: 'Submit anyway',
   moreWarnings: { one: '1 more warning', other: '{count} more warnings' },
   drafted: 'Your draft was restored.',

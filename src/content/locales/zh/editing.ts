@@ -23,6 +23,7 @@ export default {
   goThere: '跳到此处',
   title: '编辑“{action}”',
   save: '保存',
+  opensBranch: '在此处更改会在本页面建立分支，实时集群保持不变。',
   'error.cpus': '请输入大于 0 的数，例如 2 或 0.5。',
   'error.mem': '请输入大于 0 的容量，例如 512 MB 或 8 GB。',
   'error.cpusOrZero': '请输入 0 或不小于 0.001 的数，例如 2。',

@@ -97,5 +97,6 @@ export default {
   'notice.actionImpossible': '“{action}”没有生效：{why}。',
   'notice.unsafeToOverride':
     '有一个部署正在升级 {name}，或同时在更改其他应用。不用 force，Marathon 会拒绝该请求；用了 force，该部署就不会再完成。',
+  'notice.force': '用 force 发送',
   'notice.actionRefused': '“{action}”被拒绝，状态码 {status}：{why}。',
 }

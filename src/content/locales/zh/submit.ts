@@ -8,6 +8,7 @@ export default {
   path: '路径以 / 开头，例如 /health。',
   other: 'Marathon 不接受此值：请修改或留空。',
   idIsFixed: '编辑不能更改 ID。如需使用其他 ID，请提交一个新应用。',
+  deleted: '{name} 在此期间已被删除。Marathon 会重新创建它。',
   sendAnyway: '仍然提交',
   moreWarnings: '还有 {count} 条警告',
   drafted: '这是你上次留下的草稿。',

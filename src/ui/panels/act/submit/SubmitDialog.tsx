@@ -31,18 +31,21 @@ import { type AppDraft, useAppDraft } from './useAppDraft.ts'
 import styles from './submit.module.css'
 
 /** Says whether Marathon would accept the app, going by its predicted `response`. */
-function Verdict({ draft: { response, isAccepted, changesId, isLocked } }: { readonly draft: AppDraft }): ReactNode {
+function Verdict({ draft }: { readonly draft: AppDraft }): ReactNode {
+  const { response, isAccepted, changesId, isLocked, isDeleted, updatedId } = draft
   const words = useWords('submit')
   const { t } = words
   const appErrors = (response.errors.get(WHOLE_APP) ?? []).map((error) => explainErrorKeys(words, error))
   const refusal = changesId
     ? t('idIsFixed')
     : t('submit.answer', { status: String(response.status), message: response.message })
+  const acceptance = isDeleted ? t('deleted', { name: updatedId ?? '' }) : t('submit.ready')
+  const isGood = isAccepted && !isDeleted
   return (
-    <div className={styles.verdict} data-good={isAccepted || undefined} aria-live="polite">
+    <div className={styles.verdict} data-good={isGood || undefined} aria-live="polite">
       <p>
-        <Icon name={isAccepted ? 'check' : 'warning'} />
-        {isAccepted ? t('submit.ready') : isLocked ? t('submit.locked') : refusal}
+        <Icon name={isGood ? 'check' : 'warning'} />
+        {isAccepted ? acceptance : isLocked ? t('submit.locked') : refusal}
       </p>
       {appErrors.length > 0 ? (
         <ul className="bullets" aria-label={t('submit.atWhole')}>
@@ -210,7 +213,7 @@ export function SubmitDialog({ about, framework: frameworkOfApp }: DialogProps):
       ) : null}
       <Button onClick={() => closeDialog(panels)}>{t('dialog.cancel')}</Button>
       <Button variant="primary" type="submit" form="submit-app" disabled={parsed.doc === null}>
-        {edited?.saveLabel ?? t(isNew ? createLabelKey : 'submit.update')}
+        {edited?.saveLabel ?? t(isNew || draft.isDeleted ? createLabelKey : 'submit.update')}
       </Button>
     </>
   )

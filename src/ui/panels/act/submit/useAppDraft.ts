@@ -92,12 +92,12 @@ export function useAppDraft(idToUpdate: string | null, frameworkOfApp?: string) 
     earlier ? toIndentedJson(earlier.app) : (prefill ?? newAppText(session)),
   )
   const updateDraft = useUpdateDraft(framework, earlier ? null : idToUpdate)
-  const draft = isNew || earlier ? ownDraft : updateDraft
+  const draft = isNew || earlier ? { ...ownDraft, isDeleted: false } : updateDraft
   const parsed = parseAppJson(draft.text)
   const cluster = useMarathonView(framework)
   const importedId = useImportedUpdate(drafts[NEW_APP_DRAFTS.full], parsed.doc, cluster)
   const updatedId = idToUpdate ?? importedId
-  const isPod = isNew || earlier ? isPodDocument(parsed.doc) : cluster.pods.includes(idToUpdate)
+  const isPod = isNew || earlier || draft.isDeleted ? isPodDocument(parsed.doc) : cluster.pods.includes(idToUpdate)
   // An earlier update is shown as it was sent, and an import is merged into its app.
   const isPartial = earlier ? earlier.do === 'updateApp' && !earlier.replace : importedId !== null && !isPod
   const response = useMemo(

@@ -5,10 +5,10 @@
 import { asObject } from '#base/json.ts'
 import { mergeJson } from '#base/mergeJson.ts'
 import { historyOf } from '#facts/history/history.ts'
-import { appDefinitionAt } from '#facts/trace/seriesIndex.ts'
+import { appDefinitionAt, appWithoutDefinitionAt } from '#facts/trace/seriesIndex.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
-import { sessionForAction } from '#store/playback/selectedRow.ts'
+import { actionMoment, sessionForAction } from '#store/playback/selectedRow.ts'
 import { type SetStateAction, useMemo, useState } from 'react'
 import { useApp, useSession } from '../../../widgets/context.ts'
 import type { Draft } from '../../../widgets/useDraft.ts'
@@ -53,7 +53,7 @@ function creationCount(session: Session, framework: string, id: string): number 
 }
 
 /** With null as `id`, the draft is not used. */
-export function useUpdateDraft(framework: string, id: string | null): Draft {
+export function useUpdateDraft(framework: string, id: string | null): Draft & { readonly isDeleted: boolean } {
   const page = useApp()
   const { store, intents } = page
   const isFirstMarathon = useSession(
@@ -65,6 +65,11 @@ export function useUpdateDraft(framework: string, id: string | null): Draft {
   const form = isFirstMarathon ? `update ${name}` : `update ${name} of ${framework}`
   const baseForm = `base of ${form}`
   const { current, first } = useDefinitionTexts(framework, id)
+  // A client of a live cluster can delete the app while the dialog is open.
+  const isDeleted = useSession(() => {
+    const { trace, ordinal } = actionMoment(page)
+    return id !== null && appWithoutDefinitionAt(trace, framework, id, ordinal)?.gone === true
+  })
   const stored = useSession(({ drafts }) => drafts[form])
   const [wasRestored, setRestored] = useState(stored !== undefined)
   const read = () => {
@@ -88,5 +93,5 @@ export function useUpdateDraft(framework: string, id: string | null): Draft {
     save(null, current)
   }
   const { text } = read()
-  return { text, setText, wasRestored: wasRestored && text !== current, clear }
+  return { text, setText, wasRestored: wasRestored && text !== current, clear, isDeleted }
 }

@@ -12,6 +12,7 @@ import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import { shortTaskId } from '../../../widgets/names.ts'
+import { useIsLive } from '../../../widgets/useIsLive.ts'
 import { useSize } from '../../../widgets/useSize.ts'
 import styles from './cluster.module.css'
 import { Actions } from './Selected.tsx'
@@ -89,6 +90,7 @@ export function AgentEditor({ id }: { readonly id: string }): ReactNode {
   const words = useWords('editing')
   const element = useRef<HTMLElement>(null)
   const document = useDocument()
+  const isLive = useIsLive()
   const found = useMemo(() => findAgent(document, id), [document, id])
   // Undo may take the agent away.
   useEffect(() => (found ? undefined : app.highlight.clear()), [found, app])
@@ -104,6 +106,7 @@ export function AgentEditor({ id }: { readonly id: string }): ReactNode {
       <header>
         <h3>{startsAtMs > 0 ? words.t('from', { s: words.number(startsAtMs / 1000, 1) }) : words.t('fromStart')}</h3>
       </header>
+      {isLive ? <p className="muted">{words.t('opensBranch')}</p> : null}
       <AgentFields agent={agent}>
         <Button variant="link" onClick={() => removeAgent(app, words, id)}>
           {words.t('removeAgent')}
