@@ -142,6 +142,7 @@ it('keeps reservations, mounts and the absence of ports', () => {
 it('reads attributes, and reads back what it prints', async () => {
   const read = (text) => withAttributes({ id: 'a' }, text)
   expect(read(' rack : b, url:a:80; set:{x,y};').attributes).toEqual({ rack: 'b', url: 'a:80', set: '{x,y}' })
+  expect(read('rack:a zone: b row : c d').attributes).toEqual({ rack: 'a', zone: 'b', row: 'c d' })
   expect(['', 'rack', 'rack:', ':a', 'a:1;a:2'].map(read)).toEqual([{ id: 'a' }, null, null, null, null])
   const texts = fc.string({ unit: fc.constantFrom('a', 'b:c', ':', ';', ',', ' ') }).filter(read)
   await fc.assert(

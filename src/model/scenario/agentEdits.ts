@@ -94,8 +94,12 @@ export function attributesText({ attributes = {} }: AgentDocument): string {
 
 /** Sets attributes from a text such as `rack:a;zone:west` or `rack:a, zone:west`. Null if it is malformed. */
 export function withAttributes({ attributes: _old, ...agent }: AgentDocument, text: string): AgentDocument | null {
-  // The form also accepts commas between attributes, and the punctuation of a Chinese keyboard.
-  const pairs = text.split(/[;；]|[,，](?=\s*[\w./-]+\s*[:：])/).map((pair) => pair.replace(/\s*[:：]\s*/, ':').trim())
+  // The form also accepts commas or spaces between attributes, and the punctuation of a Chinese keyboard.
+  const tidy = (pair: string): string => pair.replace(/\s*[:：]\s*/, ':').trim()
+  const pairs = text
+    .split(/[;；]|[,，](?=\s*[\w./-]+\s*[:：])/)
+    .flatMap((pair) => tidy(pair).split(/(?<=[:：]\s*\S*[^\s:：])\s+(?=[\w./-]+\s*[:：])/))
+    .map(tidy)
   // It edits the object form, whose values stay as they are written.
   const parsed = splitAttributes(pairs.join(';'))
   if (!parsed.ok) return null

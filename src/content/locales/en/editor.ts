@@ -26,7 +26,7 @@ export default {
   restoreAgent: 'Restore',
   resetAgent: 'Reset',
   goodLive: 'Valid. A change opens a branch in this page, and leaves the live cluster as it is.',
-  notANumber: 'Enter a number, such as 2 or 0.5.',
+  notANumber: 'Enter a number of 0 or more, such as 2 or 0.5.',
   inSeconds: '{name}, s',
   whileStaging: '{name} while staging',
   emptyIsNone: '{key} (empty: never)',

@@ -21,7 +21,7 @@ export default {
   restoreAgent: '恢复',
   resetAgent: '重置',
   goodLive: '有效。更改会在本页面建立分支，实时集群保持不变。',
-  notANumber: '请输入数字，例如 2 或 0.5。',
+  notANumber: '请输入不小于 0 的数字，例如 2 或 0.5。',
   inSeconds: '{name}（秒）',
   whileStaging: '{name}（任务准备中）',
   emptyIsNone: '{key}（留空为不限）',

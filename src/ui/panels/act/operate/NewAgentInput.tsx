@@ -1,6 +1,7 @@
 /** The agent of the action `addAgent`: fields for its name and size, over the JSON that has all its keys. */
 import { asObject } from '#base/json.ts'
-import type { ReactNode } from 'react'
+import { parseAmountField } from '#model/amountText.ts'
+import { type ReactNode, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { ErrorList, TextField } from '../../../widgets/Field.tsx'
 
@@ -19,6 +20,23 @@ function parseAgent(json: string) {
   }
 }
 
+/** Shows `8 GB` as it was typed, while the JSON has `8192`. */
+function AmountInput({
+  name,
+  value,
+  onChange,
+}: Pick<NewAgentProps, 'value' | 'onChange'> & { readonly name: 'cpus' | 'mem' }): ReactNode {
+  const { t } = useWords('operate')
+  const [typed, setTyped] = useState(value)
+  const amountOf = (text: string): string => String(parseAmountField(name, text) ?? text)
+  const change = (text: string): void => {
+    setTyped(text)
+    onChange(amountOf(text))
+  }
+  const shown = amountOf(typed) === value ? typed : value
+  return <TextField label={t(`newAgent.${name}`)} value={shown} inputMode="decimal" onChange={change} />
+}
+
 export function NewAgentInput({ label, value, error, onChange }: NewAgentProps): ReactNode {
   const { t } = useWords('operate')
   const agent = parseAgent(value)
@@ -28,9 +46,7 @@ export function NewAgentInput({ label, value, error, onChange }: NewAgentProps):
     const index = resources.findIndex((part) => part.startsWith(`${name}:`))
     const amount = resources[index]?.slice(name.length + 1)
     const setAmount = (text: string) => set('resources', resources.with(index, `${name}:${text}`).join(';'))
-    return amount === undefined ? null : (
-      <TextField label={t(`newAgent.${name}`)} value={amount} inputMode="decimal" onChange={setAmount} />
-    )
+    return amount === undefined ? null : <AmountInput name={name} value={amount} onChange={setAmount} />
   }
   return (
     <>

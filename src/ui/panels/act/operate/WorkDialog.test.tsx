@@ -17,6 +17,7 @@ function OpenDialog() {
 
 const field = (name) => screen.getByRole('textbox', { name })
 const press = (name) => act(async () => void fireEvent.click(screen.getByRole('button', { name })))
+const draftOf = ({ atMs: _atMs, ...draft }) => draft
 
 async function open(kind) {
   const page = await renderInApp(<OpenDialog />)
@@ -92,4 +93,12 @@ it('accepts the name of a job again once it has been stopped', async () => {
   await playOn()
   await press(/^Submit/)
   expect(branch().document.actions.map((action) => action.do)).toEqual(['submitTasks', 'stopJob', 'submitTasks'])
+})
+
+it('reads amounts as people type them', async () => {
+  const { branch } = await open('process')
+  fill(field(/CPUs/), '2,5')
+  fill(field(/Memory/), '1 GB')
+  await act(async () => void fireEvent.submit(document.querySelector('form')))
+  expect(workFieldsOf(draftOf(branch().document.actions[0]))).toMatchObject({ cpus: '2.5', mem: '1024' })
 })

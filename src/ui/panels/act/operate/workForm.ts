@@ -4,6 +4,7 @@ import { historyOf } from '#facts/history/history.ts'
 import { stepAt, stepsUntil } from '#facts/history/steps.ts'
 import type { TraceMoment } from '#facts/trace/moment.ts'
 import { sampleProcess } from '#model/actions/samples.ts'
+import { parseAmountField } from '#model/amountText.ts'
 import { processNameOf } from '#model/bcs/keyCase.ts'
 import { submitsAndStops } from '#model/bcs/processIds.ts'
 import { TASK } from '#model/scenario/framework.ts'
@@ -61,18 +62,26 @@ export function hasJobStopped(moment: TraceMoment, { framework, name }: WorkFiel
   return job.tasks.every(({ steps }) => (stepAt(steps, moment.ordinal)?.state ?? 'ended') === 'ended')
 }
 
+/** NaN for a text that is no amount. */
+function amountsOf(fields: WorkFields) {
+  return {
+    cpus: parseAmountField('cpus', fields.cpus) ?? NaN,
+    mem: parseAmountField('mem', fields.mem) ?? NaN,
+    count: parseAmountField('instances', fields.count) ?? NaN,
+  }
+}
+
 export function workErrors(scenario: Scenario, fields: WorkFields): readonly WorkError[] {
-  const { framework, name, cpus, mem, count, seconds } = fields
+  const { framework, name, seconds } = fields
+  const { cpus, mem, count } = amountsOf(fields)
   // BCS forgets a process that was stopped, so its name can be used again.
   const isFreed = submitsAndStops(scenario, framework, name).at(-1)?.do === 'stopProcess'
-  const isWhole = (text: string, min: number, max: number): boolean =>
-    Number.isInteger(Number(text)) && Number(text) >= min && Number(text) <= max
   const checks: readonly (readonly [WorkError, boolean])[] = [
     ['name', /^[A-Za-z][A-Za-z0-9-]*$/.test(name)],
     ['taken', !takenNames(scenario).has(name) || isFreed],
-    ['cpus', Number.isFinite(Number(cpus)) && Number(cpus) >= MIN_CPUS],
-    ['mem', isWhole(mem, MIN_MEM_MB, Infinity)],
-    ['count', isWhole(count, 1, MAX_COUNT)],
+    ['cpus', cpus >= MIN_CPUS],
+    ['mem', Number.isInteger(mem) && mem >= MIN_MEM_MB],
+    ['count', count >= 1 && count <= MAX_COUNT],
     ['seconds', seconds.trim() === '' || (Number.isFinite(Number(seconds)) && Number(seconds) > 0)],
   ]
   return checks.filter(([, holds]) => !holds).map(([error]) => error)
@@ -117,7 +126,7 @@ export function workFieldsOf(draft: ActionDraft): WorkFields | null {
 /** `earlier`: the action that is edited. Its job keeps the keys that the form does not show. */
 export function workAction(kind: WorkKind, fields: WorkFields, earlier?: ActionDraft): ActionDraft {
   const { framework, name, seconds } = fields
-  const [cpus, mem, count] = [Number(fields.cpus), Number(fields.mem), Number(fields.count)]
+  const { cpus, mem, count } = amountsOf(fields)
   if (kind === 'process')
     return { do: 'submitProcess', framework, process: sampleProcess(name, { cpus, mem, count }, fields.ignoresStop) }
   const runMs = seconds.trim() === '' ? null : Math.ceil(Number(seconds) * 1000)

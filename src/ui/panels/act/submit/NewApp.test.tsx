@@ -136,3 +136,13 @@ it('opens with a size that fits a small cluster', async () => {
   await renderInApp(<Forms />, { link: '#/s/first-app?v=1&t=5000' })
   expect([field('Memory').value, field('Instances').value, pressedExample()]).toEqual(['128', '1', 'Plain'])
 })
+
+it('offers one instance per host, and says what a negative number of CPUs lacks', async () => {
+  const { submitted } = await open()
+  fill(field('CPUs'), '-1')
+  expect(screen.getByRole('alert').textContent).toContain('above 0')
+  fill(field('CPUs'), '1')
+  fill(field('Balance'), screen.getByRole('option', { name: 'one per host' }).value)
+  await press('Submit app')
+  expect(submitted().constraints).toEqual([['hostname', 'UNIQUE']])
+})

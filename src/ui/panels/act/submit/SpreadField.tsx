@@ -4,7 +4,7 @@ import { type ReactNode, useId } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { useIsLive } from '../../../widgets/useIsLive.ts'
 import { isRack } from './addedRacks.ts'
-import { HOSTNAME, ZONE } from './spread.ts'
+import { HOSTNAME, ONE_PER_HOST, ZONE } from './spread.ts'
 import type { NewAppForm } from './useNewApp.ts'
 
 export function SpreadField({ form }: { form: NewAppForm }): ReactNode {
@@ -12,6 +12,7 @@ export function SpreadField({ form }: { form: NewAppForm }): ReactNode {
   const id = useId()
   const lacksRacks = !useIsLive() && form.agentCount > 1 && !form.spreadFields.some(isRack)
   const nameOf = (field: string): string => {
+    if (field === ONE_PER_HOST) return t('spread.onePerHost')
     if (field === HOSTNAME) return t('spread.agents')
     return field === ZONE ? t('spread.zones') : t('spread.attribute', { name: field })
   }
@@ -31,7 +32,9 @@ export function SpreadField({ form }: { form: NewAppForm }): ReactNode {
           </option>
         ) : null}
       </select>
-      {form.fields.spread ? <p>{t('spread.note')}</p> : null}
+      {form.fields.spread ? (
+        <p>{t(form.fields.spread === ONE_PER_HOST ? 'spread.note.onePerHost' : 'spread.note')}</p>
+      ) : null}
     </>
   )
 }

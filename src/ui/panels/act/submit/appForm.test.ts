@@ -144,3 +144,13 @@ it.each([
   const after = field('unreachableWait').write({ id: '/a', unreachableStrategy }, text)
   expect(Object.values(after['unreachableStrategy'] ?? {})).toEqual(seconds)
 })
+
+it.each([
+  ['constraints', 'hostname:UNIQUE', [['hostname', 'UNIQUE']]],
+  ['constraints', 'rack:LIKE:a{1,3}:b', [['rack', 'LIKE', 'a{1,3}:b']]],
+  ['constraints', 'url, IS, a:80', [['url', 'IS', 'a:80']]],
+  ['cpus', '2,5', 2.5],
+  ['mem', '8 GB', 8192],
+])('reads %s as people type it: %s', (id, text, value) => {
+  expect(field(id).write({}, text)).toEqual({ [id]: value })
+})

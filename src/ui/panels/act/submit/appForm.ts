@@ -12,6 +12,7 @@ import {
   parseOrUndefined,
   sameJson,
 } from '#base/json.ts'
+import { parseAmountField } from '#model/amountText.ts'
 import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresFromEnvironment } from '#model/launchFailures.ts'
 import { parseApp } from '#model/marathon/answer.ts'
 import { defaultUpgrade } from '#model/marathon/normalise.ts'
@@ -78,10 +79,11 @@ const ARGS: AppFormField = {
   needsJson: ({ args }) => asList(args).some((arg) => typeof arg === 'string' && /^\s*$|[\r\n]/.test(arg)),
 }
 
-/** Parses `field, OPERATOR, value`. The value may contain commas, as in the pattern `a{1,3}`. */
+/** Parses `field, OPERATOR, value` or `field:OPERATOR:value`. The value may contain either, as in the pattern `a{1,3}`. */
 function parseConstraint(text: string): string[] {
-  const parts = text.split(',')
-  const value = parts.length > 2 ? [parts.slice(2).join(',')] : []
+  const separator = /^[^,:]*:[^,:]*(?::|$)/.test(text) ? ':' : ','
+  const parts = text.split(separator)
+  const value = parts.length > 2 ? [parts.slice(2).join(separator)] : []
   return [...parts.slice(0, 2), ...value].map((part) => part.trim())
 }
 
@@ -292,7 +294,12 @@ const UNREACHABLE_WAIT: AppFormField = {
 const PLAIN_APP = parseApp({ id: '/plain', cmd: 'true' })
 
 function resourceField(id: 'cpus' | 'mem' | 'disk' | 'gpus' | 'instances'): AppFormField {
-  return { ...numberField(id), placeholder: () => (PLAIN_APP.ok ? String(PLAIN_APP.value[id]) : '') }
+  const kind = ({ cpus: 'cpus', mem: 'mem', disk: 'mem', gpus: 'instances', instances: 'instances' } as const)[id]
+  return {
+    ...numberField(id),
+    placeholder: () => (PLAIN_APP.ok ? String(PLAIN_APP.value[id]) : ''),
+    write: (doc, text) => withValue(doc, [id], parseAmountField(kind, text) ?? parseNumber(text)),
+  }
 }
 
 /** A collapsible group of fields. It expands when one of its fields is not empty. */

@@ -58,7 +58,7 @@ describe('the short form', () => {
     for (const more of [
       { healthChecks: [{ protocol: 'HTTP' }] },
       { container: { type: 'MESOS', docker: { image: 'redis' } } },
-      { constraints: [['hostname', 'UNIQUE']] },
+      { constraints: [['rack', 'UNIQUE']] },
       { env: { A: '1' } },
     ])
       expect(shortFieldsOf({ ...plain, ...more })).toBeNull()

@@ -40,5 +40,5 @@ it('spreads the instances evenly', () => {
 
 it('shows a spread app in the short form again, but no app with another constraint', () => {
   expect(shortFieldsOf(appSpreadBy('rack_id')).spread).toBe('rack_id')
-  expect(shortFieldsOf({ ...appSpreadBy(''), constraints: [['hostname', 'UNIQUE']] })).toBeNull()
+  expect(shortFieldsOf({ ...appSpreadBy(''), constraints: [['rack', 'UNIQUE']] })).toBeNull()
 })

@@ -20,7 +20,7 @@ import { clearSubmittedDrafts, NEW_APP_DRAFTS, prefillFullDialog } from './newAp
 import { emptyMarathonView, type PredictedResponse, predictResponse } from './predictResponse.ts'
 import { useForecast } from './Capacity.tsx'
 import { AMOUNTS, appFromShortForm, proposedName, type ShortFields, shortFieldsOf } from './shortForm.ts'
-import { spreadChoices, spreadOf } from './spread.ts'
+import { ONE_PER_HOST, spreadChoices, spreadOf } from './spread.ts'
 
 /** The first of these errors: an amount that is no number, a name that is taken, a refusal by Marathon. */
 function firstError(words: Words, fields: ShortFields, taken: ReadonlySet<string>, response: PredictedResponse) {
@@ -40,7 +40,7 @@ function firstError(words: Words, fields: ShortFields, taken: ReadonlySet<string
 /** The choices of the Balance list, and the chosen one. `earlier`: the app being edited, if any. */
 function balanceOf(session: Session, chosen: string, earlier: AppJson | undefined) {
   const agents = agentsAtCursor(session)
-  const valueCounts = new Map(spreadChoices(agents))
+  const valueCounts = new Map([[ONE_PER_HOST, 1], ...spreadChoices(agents)])
   // An edit of another field keeps the app's constraint as it is.
   const earlierSpread = spreadOf(earlier?.['constraints'])
   if (earlierSpread) valueCounts.set(earlierSpread.field, earlierSpread.valueCount)

@@ -23,10 +23,19 @@ function textOf(node: unknown, yaml: string): string | null {
   return isJoined ? null : String(node.value)
 }
 
+/** Kubernetes lists variables as `- name: A` with `value: b`. Null for a `valueFrom`, which Marathon does not have. */
+function namedValueOf(item: YAMLMap, yaml: string): Variable | null {
+  const name = textOf(item.get('name', true), yaml) ?? ''
+  const value = item.has('value') ? textOf(item.get('value', true), yaml) : ''
+  const hasOtherKeys = item.items.length > (item.has('value') ? 2 : 1)
+  return /^[^\s=]+$/.test(name) && value !== null && !hasOtherKeys ? [name, value] : null
+}
+
 function variablesOf(node: unknown, yaml: string): readonly (Variable | null)[] {
   // Docker Compose lists variables as `- NAME=value`.
   if (isSeq(node))
     return node.items.map((item) => {
+      if (isMap(item)) return namedValueOf(item, yaml)
       const [, name, value] = /^([^\s=]+)=(.*)$/s.exec(textOf(item, yaml) ?? '') ?? []
       return name ? [name, value] : null
     })
@@ -92,7 +101,7 @@ function fromDotenv(text: string): readonly Variable[] | null {
 export function parsePasted(pasted: string, kind: Kind = 'variable'): readonly Variable[] | null {
   const text = pasted.replace(/\r\n?/g, '\n')
   // A selection that starts at the first name lacks that line's indentation.
-  const indent = /\n( *)\S/.exec(text)?.[1] ?? ''
+  const indent = (text.startsWith('- ') ? /\n( *)- / : /\n( *)\S/).exec(text)?.[1] ?? ''
   const isJsonWithoutBraces = text.trimStart().startsWith('"')
   const completed = isJsonWithoutBraces ? `{${text}}` : indent + text
   const variables = fromYaml(text, kind) ?? fromYaml(completed, kind) ?? fromDotenv(text)

@@ -83,6 +83,7 @@ function AgentRow({ agent, index }: { readonly agent: AgentDocument; readonly in
           <NumberField
             key={key}
             label={t(key)}
+            resource={key}
             value={Number(resourceValues(agent).get(mainResourceKey(agent, key)) ?? 0)}
             edit={(amount) =>
               amount === undefined

@@ -4,6 +4,7 @@
  */
 import { must } from '#base/assert.ts'
 import { memberAt } from '#base/json.ts'
+import { parseAmountField } from '#model/amountText.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { createContext, type ReactNode, useContext, useEffect, useEffectEvent, useState } from 'react'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
@@ -108,13 +109,17 @@ export function Field({ label, value, wide = false, hint, inputMode, edit }: Fie
 interface NumberProps extends FieldProps<number | undefined> {
   /** The value is in ms, and is shown and typed in seconds. */
   readonly inSeconds?: boolean
+  /** The value is an amount of this resource, and may be typed as `2,5` or `8 GB`. */
+  readonly resource?: 'cpus' | 'mem'
 }
 
 /** Its value is undefined while the field is empty. */
-export function NumberField({ value, edit, inSeconds = false, ...field }: NumberProps): ReactNode {
+export function NumberField({ value, edit, inSeconds = false, resource, ...field }: NumberProps): ReactNode {
   const { t } = useWords('editor')
   const editText = (text: string) => {
     if (text.trim() === '') return edit(undefined)
+    const amount = resource ? parseAmountField(resource, text) : null
+    if (amount !== null) return edit(amount)
     if (!/^(\d+\.?\d*|\.\d+)$/.test(text.trim())) return t('notANumber')
     return edit(inSeconds ? Math.round(Number(text) * 1000) : Number(text))
   }
@@ -137,7 +142,7 @@ export function TextAt({ path, ...field }: PathProps): ReactNode {
   )
 }
 
-interface NumberAtProps extends PathProps, Pick<NumberProps, 'inSeconds'> {
+interface NumberAtProps extends PathProps, Pick<NumberProps, 'inSeconds' | 'resource'> {
   readonly fallback?: number
 }
 

@@ -142,7 +142,7 @@ it('gives an emptied field its default, or asks for a value', async () => {
   enter(fields('Role')[0], '')
   enter(fields('Minimum latency, ms')[0], '')
   enter(rowOf('agent').getByLabelText('CPUs'), '')
-  expect(alerts()).toEqual(['Enter a number, such as 2 or 0.5.'])
+  expect(alerts()).toEqual(['Enter a number of 0 or more, such as 2 or 0.5.'])
   const { frameworks, network, agents } = close()
   expect([frameworks[0].role, network.latencyMs, agents]).toEqual([undefined, [1, 50], PLAYGROUND.agents])
 })
@@ -183,7 +183,14 @@ it.each([
   ['is still being typed', fill],
 ])('says on closing that a mistyped value which %s was not applied', async (_, type) => {
   const { app, close } = await open()
-  type(fields(/^Memory/)[0], '8 GB')
+  type(fields(/^Memory/)[0], 'lots')
   close()
-  expect(app.store.getState().notices).toMatchObject([{ key: 'notice.notApplied', params: { text: '8 GB' } }])
+  expect(app.store.getState().notices).toMatchObject([{ key: 'notice.notApplied', params: { text: 'lots' } }])
+})
+
+it('reads amounts as people type them', async () => {
+  const { branch } = await open()
+  enter(fields(/^Memory/)[0], '8 GB')
+  enter(fields('CPUs')[0], '2,5')
+  await waitFor(() => expect(branch().document.agents[0].resources).toMatch(/cpus:2\.5;mem:8192/))
 })

@@ -27,8 +27,8 @@ function TaskFields({ path, count, name, isRecurring }: TaskFieldsProps): ReactN
     <li>
       <FieldRow>
         <NumberField label={name === null ? t('tasks') : t('tasksNamed', { name })} value={count} edit={setCount} />
-        <NumberAt path={[...path, 'cpus']} label={t('taskCpus')} fallback={1} />
-        <NumberAt path={[...path, 'mem']} label={t('taskMem')} fallback={128} />
+        <NumberAt path={[...path, 'cpus']} label={t('taskCpus')} fallback={1} resource="cpus" />
+        <NumberAt path={[...path, 'mem']} label={t('taskMem')} fallback={128} resource="mem" />
         <NumberAt path={[...path, 'perOffer']} label={t('perOffer')} />
         {isRecurring ? <NumberAt path={[...path, 'intervalMs']} label={t('taskInterval')} inSeconds /> : null}
       </FieldRow>
