@@ -1,5 +1,5 @@
 /** Names some tasks as a part of their app, because the app's name alone would suggest all of its instances. */
-import { censusAt, instanceCount } from '#facts/history/census.ts'
+import { censusAt, type CensusRow, instanceCount } from '#facts/history/census.ts'
 import { stepAt } from '#facts/history/steps.ts'
 import type { Task } from '#facts/history/types.ts'
 import type { TraceMoment } from '#facts/trace/moment.ts'
@@ -13,6 +13,10 @@ export function instancesAsSubject(phrases: Phrases, tasks: readonly Task[], ord
   return isOneOfMany ? phrases.t('instancesOf', { count: 1, name: phrases.appOf(task) }) : phrases.tasksAsSubject(tasks)
 }
 
+/** A scheduler may already have expunged an unreachable instance. */
+const isGivenUp = ({ belief, reach }: CensusRow): boolean =>
+  belief === 'unreachable' || (belief === 'unlisted' && reach !== null)
+
 /**
  * "1 of 2 instances of /web" if the tasks are only some of those that their app has; else null. In an upgrade it is
  * "1 old instance of /web", because no other view gives the total of both versions.
@@ -25,9 +29,9 @@ export function partOfApp(phrases: Phrases, tasks: readonly Task[], moment: Trac
   const name = phrases.appOf(first)
   const launches = new Set(tasks.map(({ launch }) => launch))
   const others = censusAt(moment, workload).filter((row) => !launches.has(row.tasks[0].launch))
-  const live = others.filter(({ state }) => state !== 'ended')
+  const live = others.filter((row) => row.state !== 'ended' && !isGivenUp(row))
   const count = instanceCount(tasks)
-  // A dead instance is a part of its app until it is replaced.
+  // A dead or unreachable instance is a part of its app until it is replaced.
   const wanted = stepAt(workload.counts, ordinal)?.wanted ?? 0
   const total = Math.max(count + live.length, Math.min(wanted, count + others.length))
   if (count === total) return null

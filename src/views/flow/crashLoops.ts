@@ -154,8 +154,10 @@ function isPartOfAttempt(run: RunIndex, { kind, key, record }: RowPart, task: Ta
   if (!isCollapsedAt(run, task, record)) return false
   const step = stepAt(task.steps, record)
   const failsCheck = step?.state === 'unhealthy' || endCauseOfStep(step) === 'health'
+  // The update of a pod's killed container can overtake that of the container whose crash is the reason.
+  const isKillExpected = failsCheck || task.launch.tasks.length > 1
   if (kind === 'status')
-    return /^TASK_(?:RUNNING|FAILED|FINISHED|ERROR) /.test(key) || (failsCheck && key.startsWith('TASK_KILLED '))
+    return /^TASK_(?:RUNNING|FAILED|FINISHED|ERROR) /.test(key) || (isKillExpected && key.startsWith('TASK_KILLED '))
   return kind !== 'kill' || failsCheck
 }
 

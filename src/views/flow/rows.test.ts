@@ -12,6 +12,7 @@ import { scanOf } from '#narration/chapters/overview.ts'
 import { lastChangeAt } from '#narration/result/change.ts'
 import { momentOfRecord } from '#facts/trace/moment.ts'
 import { DEFAULT_VIEW } from '#facts/settings/view.ts'
+import crashingPod from './__cases__/crashing-pod.json' with { type: 'json' }
 import { taskBarsOf } from './bars.ts'
 import { explainFlowRow, referenceInOverview } from './explain.ts'
 import { narratedRows } from './narration.ts'
@@ -161,6 +162,20 @@ describe('a crash loop in Flow', () => {
     expect(kindsOf(rows, 'launch')).toHaveLength(2)
     expect(kindsOf(rows, 'crashLoop')).toEqual([rows.at(-1)])
     expect(labelOf(rows.at(-1))).toMatch(/^Marathon keeps relaunching \/crash: \d+ failures, launch delay 1\S*\ss → /)
+  })
+
+  it('of a pod includes a killed container whose update arrives before that of the crash', () => {
+    const scenario = scenarioOf(crashingPod)
+    const { rows } = flowSheetOf({ trace: simulate(scenario).trace, scenario })
+    expect(rows.filter(({ fromMs, isMinor }) => fromMs >= 49_000 && !isMinor)).toMatchObject([{ kind: 'crashLoop' }])
+  })
+
+  it('does not count an unreachable instance in the size of its app', () => {
+    const app = submit(7000, '/crash', { cmd: 'sleep 2; exit 1' })
+    const [task] = historyOf(flowOf([app]).run).tasks
+    const powerOff = { atMs: task.steps[0].atMs, do: 'powerOff', agent: task.agent }
+    const { rows, labelOf } = flowOf([app, powerOff], { untilMs: 120_000 })
+    expect(new Set(rows.map(labelOf).filter((label) => label.endsWith('failed')))).toEqual(new Set(['/crash failed']))
   })
 
   it('includes the attempts that fail their health checks', () => {
