@@ -27,6 +27,14 @@ export function flowObstacle(session: Session) {
   return { key: 'notice.tooManyForFlow', params: { limit: MAX_FLOW_HOSTS, count: hostCountOf(session) } } as const
 }
 
+/** Says why the Overview takes Flow's place when the cluster outgrows it. Returns a function that stops watching. */
+export function reportTooManyHosts({ intents, store }: App): () => void {
+  return store.subscribe((session, before) => {
+    const obstacle = session.view.isFlow && showsFlow(before) ? flowObstacle(session) : null
+    if (obstacle) intents.notify({ ...obstacle, tone: 'warning' })
+  })
+}
+
 function chooseFlow({ intents, store }: App): void {
   const obstacle = flowObstacle(store.getState())
   if (obstacle) return intents.notify({ ...obstacle, tone: 'info' })

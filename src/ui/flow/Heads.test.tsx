@@ -71,6 +71,20 @@ describe('a host', () => {
     expect(boxOf('agent-1').querySelector('[data-memory="3000"] [data-request="2048"]')).not.toBeNull()
   })
 
+  it('names the app of a request in a narrower box too', async () => {
+    await boxesOf(SHORT_OF_MEMORY, { width: 520 })
+    expect(boxOf('agent-1').querySelector('[data-memory] text').textContent).toMatch(/^\/?api\b.*2\sGB$/)
+  })
+
+  it('has no free memory in its accessible name while it is powered off', async () => {
+    await boxesOf([{ atMs: 30_000, do: 'powerOff', agent: 'agent-1' }])
+    const nameOf = (id) => boxOf(id).querySelector('[data-memory]').getAttribute('aria-label')
+    expect([nameOf('agent-1'), nameOf('agent-2')]).toEqual([
+      expect.not.stringContaining('free'),
+      expect.stringContaining('free'),
+    ])
+  })
+
   it('drops a request as soon as its app is updated', async () => {
     const update = { atMs: 27_000, do: 'updateApp', framework: 'marathon', app: { id: '/api', mem: 256 }, force: true }
     const { seek, seekRow } = await boxesOf([...SHORT_OF_MEMORY, update])

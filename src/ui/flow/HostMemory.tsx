@@ -21,6 +21,8 @@ const LABEL_PX = 13
 interface HostMemoryProps extends HostContents {
   readonly host: Lane
   readonly isNarrow: boolean
+  /** A host that is down or out of contact has nothing free. */
+  readonly isTrouble: boolean
   readonly y: number
   readonly height: number
 }
@@ -34,11 +36,14 @@ function labelsOf(words: FeatureWords<'flow'>, { freeMem, offers, request }: Hos
   if (!request) return [free, size]
   const needed = gigabytesText(words, request.mem, Math.ceil)
   const needs = t('memory.needs', { size: needed })
-  return [words.series([free, `${request.name} ${needs}`]), words.series([free, needs]), needs, `< ${needed}`]
+  // The caption may be about another app, so the name matters more than the free amount.
+  const named = `${request.name} ${needs}`
+  const shortName = request.name.slice(request.name.lastIndexOf('/') + 1)
+  return [words.series([free, named]), named, `${shortName} ${needs}`, shortName + words.colon + needed, `< ${needed}`]
 }
 
 export function HostMemory(props: HostMemoryProps): ReactNode {
-  const { host, isNarrow, y, height, blocks, reserved, offers, request } = props
+  const { host, isNarrow, isTrouble, y, height, blocks, reserved, offers, request } = props
   const words = useWords('flow')
   const colorOf = useOwnerColor()
   const using = blocks.filter(({ look }) => usesResources(look))
@@ -56,13 +61,13 @@ export function HostMemory(props: HostMemoryProps): ReactNode {
   const bar = rectOf(totalMb, totalMb)
   const labels = labelsOf(words, props)
   const roomPx = host.width - (isNarrow ? 2 : bar.x + 2)
-  const named = labels.slice(0, request ? 2 : 1).map((one) => words.t('memory', { used: one }))
+  const named = labels.slice(0, 1).map((one) => words.t('memory', { used: one }))
   const label = [...named, ...labels].find((one) => widthOf(one, '12px') <= roomPx) ?? labels.at(-1) ?? ''
   // Below the free end of the bar, if that is long enough.
   const labelX = isNarrow ? host.width / 2 : bar.x + Math.max(bar.width, widthOf(label, '12px'))
   const usedMb = sum(using, ({ mem }) => mem)
   const used = words.t('memory', { used: partOfTotalText(words, 'mem', usedMb, host.mem) })
-  const description = words.series([used, labels[0] ?? ''])
+  const description = isTrouble ? used : words.series([used, labels[0] ?? ''])
   return (
     // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- it is a part of a drawing
     <g role="img" aria-label={description} data-memory={usedMb}>

@@ -37,14 +37,17 @@ async function pageAt(atMs, actions) {
 }
 
 /** Each of the `changes` is applied to the options in turn. */
-function drawOnPhone(app, height, changes = [{}]) {
+function viewOnPhone(app, height, changes = [{}]) {
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg')
   const lanes = layOutLanes(['marathon', 'batch'], hostsAt(playbackMoment(app.store.getState())), 390, () => 50)
   const options = { lanes, words: WORDS, colorOf: () => 'red', width: 390, height, scrollX: 0 }
   const view = new SheetView(app, svg, () => undefined)
   for (const change of changes) view.setOptions({ ...options, ...change })
-  return (selector) => [...svg.querySelectorAll(selector)].map(({ textContent }) => textContent.trim())
+  const textsOf = (selector) => [...svg.querySelectorAll(selector)].map(({ textContent }) => textContent.trim())
+  return { view, textsOf }
 }
+
+const drawOnPhone = (...args) => viewOnPhone(...args).textsOf
 
 it('a link to the result of an outage shows the last ping on a phone', async () => {
   const app = await pageAt(170_000, [{ atMs: 36_000, do: 'powerOff', agent: 'agent-1' }])
@@ -197,4 +200,14 @@ it('draws no row that a lesson hides', async () => {
   const hiddenUntil = rows.findLast(({ kind }) => kind === 'ping').stop
   const pingsWith = (change) => drawOnPhone(app, 3000, [change])('[data-kind=ping]')
   expect([pingsWith({}).length > 0, pingsWith({ hiddenUntil })]).toEqual([true, []])
+})
+
+it('scrolling back makes faded rows readable on a sheet that is shorter than the window', async () => {
+  const app = await pageAt(40_000, [{ atMs: 36_000, do: 'powerOff', agent: 'agent-1' }])
+  const { view, textsOf } = viewOnPhone(app, 5000)
+  expect(textsOf('[data-earlier]')).not.toEqual([])
+  view.scrollBy(-50)
+  expect(textsOf('[data-earlier]')).toEqual([])
+  view.scrollBy(50)
+  expect(textsOf('[data-earlier]')).not.toEqual([])
 })

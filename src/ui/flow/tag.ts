@@ -42,11 +42,8 @@ export const roomOn = ({ lanes }: Scene, host: string): number =>
 export const headingWidth = (text: string): number => widthOf(text, '600 12px')
 
 export function onTwoLines(text: string, width: number): readonly string[] {
-  const [first = '', ...rest] = wrap(text, width, textWidth)
-  // An amount that is too wide for a line breaks before its unit, not inside it.
-  const unit = rest.length > 0 ? first.search(/\s[A-Z]+$/) : -1
-  const cut = unit < 0 ? first.length : unit
-  return [text.slice(0, cut).trim(), text.slice(cut).trim()].filter(Boolean)
+  const [first = ''] = wrap(text, width, textWidth)
+  return [first.trim(), text.slice(first.length).trim()].filter(Boolean)
 }
 
 export const overflowOf = (lines: readonly string[], width: number): number =>
