@@ -15,6 +15,7 @@ import { currentBranch, type Session } from './session.ts'
 import { sameDocument } from '../links/opening.ts'
 import { crossRestart } from './branches.ts'
 import { branchNameFields } from './branchName.ts'
+import { timelineView } from './timelineView.ts'
 
 /** A task or an executor that runs on an agent from the start. */
 type Initial = { readonly id: string; readonly framework: string }
@@ -94,6 +95,7 @@ export function startAgain(app: App): void {
   const cursor = { ordinal: at === 0 ? -1 : trace.ordinalAt(at), at }
   intents.compareWith(null)
   intents.select(null)
+  timelineView.setState({ zoom: null })
   if (isLive(session) || sameDocument(restarted, document)) return app.playback.pauseAt(cursor)
   if (!intents.edit(restarted, name, /* inPlaceId */ id)) return
   // The run no longer has the change that it was named after, nor a "before" in its parent.
