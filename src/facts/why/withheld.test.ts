@@ -44,7 +44,7 @@ describe('the cause of a wait', () => {
       text: 'Messages from Marathon are not reaching the master.',
     },
     { actions: [web({}, 1000)], atMs: 5000, why: 'Filtered', text: 'until Marathon revives offers at 11.2' },
-    { actions: [web({}, 2000)], atMs: 5000, why: 'OffersSuppressed', text: 'asks for them again only at 6.2' },
+    { actions: [web({}, 2000)], atMs: 5000, why: 'OffersSuppressed', text: 'resume after its request at 6.2' },
     {
       actions: [web({ cpus: 3 }), update(20_000, { mem: 64 })],
       why: 'InsufficientCpus',
