@@ -35,6 +35,7 @@ const LAZY_FEATURES = [
   'operate',
   'presentation',
   'privacy',
+  'requests',
   'scale',
   'share',
   'simplifications',

@@ -16,7 +16,7 @@ import type { EventStreams } from './events.ts'
 import { mediaRefusal } from './media.ts'
 import { READS } from './reads.ts'
 
-export function marathonApi(session: Session, streams: EventStreams, httpRequest: HttpRequest): Response {
+export function marathonApi(session: Session, streams: Pick<EventStreams, 'open'>, httpRequest: HttpRequest): Response {
   const { method, path } = httpRequest
   const framework = session.startScenario.frameworks.find(({ kind }) => kind === 'marathon')?.id ?? null
   // While no instance of Marathon runs, a real port would refuse the connection.

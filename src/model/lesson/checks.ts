@@ -8,7 +8,7 @@ import { readScenario } from '../scenario/parse.ts'
 import { childPath, type Issues, issueAt, read } from '../scenario/read.ts'
 import { choice } from '../scenario/shape.ts'
 import { SETTING_IDS } from '../settings/ids.ts'
-import type { LessonAction, LessonDocument, Moment, Part, HasSubjects, Question } from './document.ts'
+import type { LessonAction, LessonDocument, LessonRequest, Moment, Part, HasSubjects, Question } from './document.ts'
 import { LESSON_LIMITS } from './limits.ts'
 import { parseNextSetting } from './nextSetting.ts'
 
@@ -46,9 +46,14 @@ function checkSubjects({ subject, subjects = [] }: HasSubjects, path: string, is
   }
 }
 
+function checkRequest({ method = 'GET', body }: LessonRequest, path: string, issues: Issues): void {
+  if (method === 'GET' && body) issues.push(issueAt(`${path}/body`, coded('bodyWithoutMethod')))
+}
+
 function checkQuestion({ answers = [] }: Question, path: string, issues: Issues): void {
   for (const [n, { moment, actions = [], ...answer }] of answers.entries()) {
     checkSubjects(answer, `${path}/answers/${n}`, issues)
+    if (answer.request) checkRequest(answer.request, `${path}/answers/${n}/request`, issues)
     if (moment) checkMoment(moment, `${path}/answers/${n}/moment`, issues)
     for (const [k, action] of actions.entries()) checkAction(action, `${path}/answers/${n}/actions/${k}`, issues)
   }
@@ -57,6 +62,7 @@ function checkQuestion({ answers = [] }: Question, path: string, issues: Issues)
 function checkPart({ moment, question, task, goal, ...part }: Part, path: string, issues: Issues): void {
   checkSubjects(part, path, issues)
   if (moment) checkMoment(moment, `${path}/moment`, issues)
+  for (const [n, request] of (part.requests ?? []).entries()) checkRequest(request, `${path}/requests/${n}`, issues)
   if (question) checkQuestion(question, `${path}/question`, issues)
   if (!task) return
   if (goal) issues.push(issueAt(`${path}/goal`, coded('taskAndGoal')))
@@ -79,12 +85,13 @@ function checkPartNumbers({ parts, next }: LessonDocument, issues: Issues): void
 }
 
 export function checkLesson(lesson: LessonDocument, issues: Issues): void {
-  const { scenario, parts, review = [], next } = lesson
+  const { scenario, parts, review = [], runbook = [], next } = lesson
   if (next?.setting !== undefined && !parseNextSetting(next.setting))
     read(choice(...SETTING_IDS), next.setting, '/next/setting', issues)
   checkPartNumbers(lesson, issues)
   for (const [n, part] of parts.entries()) checkPart(part, `/parts/${n}`, issues)
   for (const [n, question] of review.entries()) checkQuestion(question, `/review/${n}`, issues)
+  for (const [n, { request }] of runbook.entries()) checkRequest(request, `/runbook/${n}/request`, issues)
   for (const [n, { actions }] of (next?.choices ?? []).entries())
     for (const [k, action] of actions.entries()) checkAction(action, `/next/choices/${n}/actions/${k}`, issues)
   if (typeof scenario === 'string') return // The id of a built-in scenario.

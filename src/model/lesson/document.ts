@@ -7,7 +7,19 @@ import type { ActionKeys, ActionName } from '../actions/actions.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import type { Written } from '../scenario/shape.ts'
 import type { RecordType } from '../trace/records.ts'
-import type { ANSWER, CALLOUT, ENDING_CHOICE, LESSON, PART, PICTURE, QUESTION, TASK, VIEW } from './shape.ts'
+import type {
+  ANSWER,
+  CALLOUT,
+  ENDING_CHOICE,
+  LESSON,
+  PART,
+  PICTURE,
+  QUESTION,
+  REQUEST,
+  RUNBOOK_ENTRY,
+  TASK,
+  VIEW,
+} from './shape.ts'
 
 // `Written` is the JSON that a schema accepts. The schemas in `shape.ts` explain their keys.
 export type LessonView = Written<typeof VIEW>
@@ -17,8 +29,19 @@ export type Task = Written<typeof TASK> // An exercise for the learner, not a Me
 export type StoredPicture = Written<typeof PICTURE>
 export type Callout = Written<typeof CALLOUT>
 export type EndingChoice = Written<typeof ENDING_CHOICE>
+export type LessonRequest = Written<typeof REQUEST>
+export type RunbookEntry = Written<typeof RUNBOOK_ENTRY>
 export type Part = Written<typeof PART>
 export type LessonDocument = Written<typeof LESSON>
+
+/** Marathon's reply to a `LessonRequest`. */
+export interface LessonReply {
+  readonly status: number
+  /** Absent if the reply has no body. */
+  readonly json?: unknown
+  /** Whether `json` has only the request's `fields`. */
+  readonly isExcerpt: boolean
+}
 
 /** A lesson whose scenario is loaded. */
 export interface Lesson extends LessonDocument {
@@ -108,9 +131,10 @@ export function hasSubjectKind(partOrAnswer: HasSubjects | undefined, ...kinds: 
 }
 
 /** Whether a closing page follows the last part. */
-export function hasEnding({ takeaways = [], next, parts }: Lesson): boolean {
+export function hasEnding({ takeaways = [], runbook, next, parts }: Lesson): boolean {
   return (
     takeaways.length > 0 ||
+    runbook !== undefined ||
     next !== undefined ||
     parts.some(({ question }) => question?.predicts || question?.answers?.length)
   )

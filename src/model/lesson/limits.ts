@@ -8,7 +8,12 @@ export const LESSON_LIMITS = {
   subjects: 8,
   /** Actions per answer. */
   actions: 20,
+  /** Requests per part. */
+  requests: 4,
+  /** Entries of a request's `fields`, and of its `query`. */
+  fields: 20,
   takeaways: 10,
+  runbook: 10,
   review: 20,
   sources: 20,
   /** Entries of a pattern's `where`. */

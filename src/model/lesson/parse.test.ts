@@ -85,6 +85,16 @@ describe('parseLesson', () => {
     ],
     ['/next/part', 'noSuchPart', { ...BASE, next: { setting: 'cpus', part: 2 } }],
     ['/parts/0/question/judgedAt', 'noSuchPart', withPart({ question: { text: '?', predicts: true, judgedAt: 2 } })],
+    ...['/state', '/v2/events', '/v2/queue?embed=x', '/v2/../live/reset'].map((path) => [
+      '/parts/0/requests/0/path',
+      'badRequestPath',
+      { ...BASE, parts: [{ requests: [{ path }] }] },
+    ]),
+    [
+      '/runbook/0/request/body',
+      'bodyWithoutMethod',
+      { ...BASE, runbook: [{ symptom: 'S', request: { path: '/v2/apps', body: {} }, fix: 'F' }] },
+    ],
     ['/parts/0/question/judgedAt', 'badJudgedAt', { ...BASE, parts: [{ question: { text: '?', judgedAt: 2 } }, {}] }],
     [
       '/parts/1/question/judgedAt',

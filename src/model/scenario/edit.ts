@@ -15,6 +15,10 @@ export function withAction(document: ScenarioDocument, action: Action): Scenario
   return { ...document, actions: [...(document.actions ?? []), action] }
 }
 
+export function withoutActionsAfter(document: ScenarioDocument, atMs: number): ScenarioDocument {
+  return { ...document, actions: (document.actions ?? []).filter((action) => action.atMs <= atMs) }
+}
+
 /** Sets another role or additional features of a Marathon, which determine the requests that it accepts. */
 export function withMarathonSettings(
   document: ScenarioDocument,

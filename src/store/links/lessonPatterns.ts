@@ -15,7 +15,7 @@ import { matchesValue } from '#views/subjects/recordPattern.ts'
 import type { Answer, HasSubjects, Lesson, Moment, Part, Question, RecordPattern } from '#model/lesson/document.ts'
 
 /** The placeholders in documents count from 1, so this one matches nothing. */
-const UNKNOWN = 'redacted-0'
+export const UNKNOWN = 'redacted-0'
 
 /** A string, number or boolean in a document, before and after redaction. */
 export interface Leaf {

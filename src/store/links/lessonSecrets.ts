@@ -1,25 +1,36 @@
 /**
  * Replaces the secrets in a lesson by placeholders before it is shared. Apps with secrets can be in its scenario, and
- * in four other holders:
+ * in five other holders:
  * - an `Answer` to a quiz question, in one of the `parts` (pages) or in the closing `review`, may have actions;
  * - a `Task` (an exercise, not a Mesos task) has one action as its solution;
  * - a `Goal` (an open-ended exercise) may have a patch of the scenario as its solution;
- * - an `EndingChoice` has actions.
+ * - an `EndingChoice` has actions;
+ * - a `LessonRequest` has a path, a query and a body, like an action (`lessonRequests.ts`).
  *
  * The redactor accepts only whole scenarios. So we build a variant of the scenario for each holder, redact all
  * variants together, and read the actions or the patch back from each redacted variant.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { builtInValues, redactForSharing, redactTogether } from '#content/scenarios/redaction.ts'
-import type { Answer, EndingChoice, Lesson, LessonAction, Part, Question, Task } from '#model/lesson/document.ts'
+import type {
+  Answer,
+  EndingChoice,
+  Lesson,
+  LessonAction,
+  LessonRequest,
+  Part,
+  Question,
+  Task,
+} from '#model/lesson/document.ts'
 import type { Goal } from '#model/lesson/goal.ts'
 import { applyPatch, makePatch } from '#model/patch.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { replaceableValues } from '#model/secrets/redact.ts'
 import { type Leaf, leavesMatching, leavesOf, redactPatterns } from './lessonPatterns.ts'
+import { actionOfRequest, mapRequests, redactRequest } from './lessonRequests.ts'
 
-type SecretHolder = Answer | Task | Goal | EndingChoice
+type SecretHolder = Answer | Task | Goal | EndingChoice | LessonRequest
 type Variants = ReadonlyMap<SecretHolder, ScenarioDocument>
 
 interface RedactedScenarios {
@@ -39,7 +50,13 @@ export function redactLesson(lesson: Lesson, otherScenarios: readonly ScenarioDo
     hadSecrets: results !== documents, // The redactor returns its input if it finds nothing.
   }
   const leaves = documents.flatMap((document, index) => leavesOf(document, results[index]))
-  return { ...redactPatterns(rebuildLesson(lesson, redacted), leaves), runs: otherScenarios.map(resultFor) }
+  const { lesson: rebuilt, unknownPaths } = redactPatterns(rebuildLesson(lesson, redacted), leaves)
+  const shared = mapRequests(rebuilt, (original) => {
+    const result = redactRequest(original, redactedActionsOf(original, redacted)[0] as LessonAction, leaves)
+    unknownPaths.push(...result.unknownPaths)
+    return result.request
+  })
+  return { lesson: shared, unknownPaths, runs: otherScenarios.map(resultFor) }
 }
 
 /** Whether `value` occurs in `text`, and not just within a longer word. */
@@ -83,7 +100,7 @@ export function publicValuesOf(lesson: Lesson): ReadonlySet<string> {
   })
 }
 
-/** The paths of the patterns that sharing replaces besides the values of `lessonDocuments`. */
+/** The paths of the patterns and reply fields that sharing replaces besides the values of `lessonDocuments`. */
 export function unknownPatternsOf(lesson: Lesson): readonly string[] {
   return getOrAdd(UNKNOWN_PATTERNS, lesson, () => redactLesson(lesson, []).unknownPaths)
 }
@@ -101,7 +118,8 @@ export function lessonDocuments(lesson: Lesson): readonly ScenarioDocument[] {
 
 const variantsOf = (lesson: Lesson): Variants => getOrAdd(VARIANTS, lesson, () => buildVariants(lesson))
 
-function buildVariants({ scenario, parts, review = [], next }: Lesson): Variants {
+function buildVariants(lesson: Lesson): Variants {
+  const { scenario, parts, review = [], next } = lesson
   const variants = new Map<SecretHolder, ScenarioDocument>()
   const addAnswers = ({ answers = [] }: Question): void => {
     for (const answer of answers) if (answer.actions) variants.set(answer, withActions(scenario, answer.actions))
@@ -115,6 +133,10 @@ function buildVariants({ scenario, parts, review = [], next }: Lesson): Variants
   }
   for (const question of review) addAnswers(question)
   for (const choice of next?.choices ?? []) variants.set(choice, withActions(scenario, choice.actions))
+  mapRequests(lesson, (request) => {
+    variants.set(request, withActions(scenario, [actionOfRequest(request)]))
+    return request
+  })
   return variants
 }
 

@@ -6,11 +6,13 @@ import { useOpenPanels } from './context.ts'
 
 /**
  * Whether a lesson's question with a correct answer is open. One whose answers play their outcome (`moment`) does not
- * count, and a prediction only if its part points at an app.
+ * count, and a prediction only if its part points at an app. Both do if the learner chooses what to ask Marathon.
  */
 export function useHasOpenQuestion(): boolean {
   return useOpenPanels(({ lesson, part, answer }) => {
-    const { answers = [], predicts } = lesson?.parts[part]?.question ?? {}
+    const { question, requests = [] } = lesson?.parts[part] ?? {}
+    const { answers = [], predicts } = question ?? {}
+    if (requests.length > 1) return answer === null && answers.some(({ correct }) => correct)
     if (predicts && !hasSubjectKind(lesson?.parts[part], 'app')) return false
     return answer === null && answers.some(({ correct, moment }) => correct && !moment)
   })

@@ -19,6 +19,7 @@ import logs from './logs.ts'
 import operate from './operate.ts'
 import presentation from './presentation.ts'
 import privacy from './privacy.ts'
+import requests from './requests.ts'
 import scale from './scale.ts'
 import share from './share.ts'
 import simplifications from './simplifications.ts'
@@ -50,6 +51,7 @@ export default {
   operate,
   presentation,
   privacy,
+  requests,
   scale,
   share,
   simplifications,

@@ -1,9 +1,12 @@
 // @module-tag long
+import { runToCompletion } from '#base/steps.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { PLAYGROUND } from '#content/scenarios/playground.ts'
 import { LESSONS } from '#features/lessons/content/lessons/index.ts'
 import { played, traceOf } from '#features/lessons/content/lessons/runs.fixture.ts'
 import { findPartPositions } from '#features/lessons/views/lessonProgress.ts'
+import { repliesAt } from '#features/lessons/worker/replies.ts'
+import { unknownPatternsOf } from '#store/links/lessonSecrets.ts'
 import { decodeFragment } from '#store/links/link.ts'
 import { linkOfLesson } from '#store/links/writeLink.ts'
 import { describe, expect, it } from 'vitest'
@@ -49,6 +52,26 @@ describe('a lesson of one’s own', () => {
     const shared = await received(lesson)
     expect(JSON.stringify(shared)).not.toContain(MARKER)
     expect((await played(shared)).partPositions).toEqual((await played(lesson)).partPositions)
+  })
+
+  it('has no secret in its requests or their replies', async () => {
+    const read = { path: '/v2/apps/web', query: { embed: 'app.counts' }, fields: [`app.env.PIN_${MARKER}`, 'app.cmd'] }
+    const change = { method: 'PUT', path: '/v2/apps/web', query: { [MARKER]: MARKER }, body: { env: SECRET } }
+    const unknown = { path: `/v2/${MARKER}`, fields: [`app.labels.${MARKER}-2`, MARKER] }
+    const question = { text: 'Why?', answers: [{ text: 'So', request: { ...change }, actions: [update(SECRET)] }] }
+    const lesson = {
+      ...lessonOf({ moment: { atMs: 9000 }, requests: [read, change, unknown], question }),
+      scenario: { ...scenario, actions: [{ ...scenario.actions[0], app: { ...app, env: SECRET } }] },
+      review: [structuredClone(question)],
+      runbook: [{ symptom: 'Down', request: { ...unknown }, fix: 'Ask' }],
+    }
+    const shared = await received(lesson)
+    const replies = runToCompletion(repliesAt(shared.scenario, 9000, shared.parts[0].requests))
+    expect(JSON.stringify([shared, replies])).not.toContain(MARKER)
+    expect(replies.map(({ status }) => status)).toEqual([200, 200, 500])
+    expect(replies[0].json.app.env).toEqual(shared.scenario.actions[0].app.env)
+    expect(shared.parts[0].requests[0].query).toEqual(read.query)
+    expect(unknownPatternsOf(lesson)).toEqual([...unknown.fields, ...unknown.fields])
   })
 
   it('has the replacements in every kind of pattern', async () => {

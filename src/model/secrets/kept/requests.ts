@@ -1,6 +1,6 @@
 /** Says which strings of a request to Marathon stay when a scenario is shared: its route, and the ids in it. */
 import type { Placeholders } from '../placeholders.ts'
-import { BOOLEAN, KEEP, REDACT, type Rule, TextRule } from '../rules.ts'
+import { BOOLEAN, KEEP, keepIf, REDACT, type Rule, TextRule } from '../rules.ts'
 import { APP, GROUP, POD } from './marathon.ts'
 
 /** Rule for the body of a request to Marathon, or for an entry of a body that is a list. */
@@ -13,6 +13,9 @@ export function requestBodyRule(path: unknown): Rule {
   return resource === 'groups' ? GROUP : REDACT
 }
 
+const EMBED =
+  /^(?:(?:group|apps?)\.){0,2}(?:apps|counts|deployments|failures|groups|lastTaskFailure|lastUnusedOffers|pods|readiness|tasks|taskStats)$/
+
 export const QUERY: ReadonlyMap<string, TextRule> = new Map([
   ['force', BOOLEAN],
   ['scale', BOOLEAN],
@@ -20,11 +23,12 @@ export const QUERY: ReadonlyMap<string, TextRule> = new Map([
   ['partialUpdate', BOOLEAN],
   ['dryRun', BOOLEAN],
   ['host', KEEP],
+  ['embed', keepIf((value) => EMBED.test(value))],
 ])
 
 /** An id ends where a URL begins. */
 const ROUTE_WITH_ID = /^\/v2\/(?:apps|pods|groups|queue|deployments)\/(?:(?![^/]*:\/\/)[\w.:/-])*/
-const OTHER_ROUTE = /^\/(?:v2\/(?:(?:apps|pods|groups|tasks\/delete|leader|info|events)\/?$)?)?/
+const OTHER_ROUTE = /^\/(?:v2\/(?:(?:apps|pods|groups|queue|deployments|tasks(?:\/delete)?|leader|info|events)\/?$)?)?/
 
 /** `/v2/other/x` becomes `/v2/redacted-1`. Text after an id is set off by a space, so that the id stays invalid. */
 function redactRoute(route: string, placeholders: Placeholders): string {

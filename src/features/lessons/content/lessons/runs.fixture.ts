@@ -4,7 +4,7 @@ import { searchMoment } from '#views/subjects/momentSearch.ts'
 import { type LessonRun, simulateLesson } from '#features/lessons/store/learning/lessonRun.ts'
 import type { Answer, Lesson } from '#model/lesson/document.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
-import { withAction } from '#model/scenario/edit.ts'
+import { withAction, withoutActionsAfter } from '#model/scenario/edit.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { simulate } from '#sim/simulate.ts'
@@ -36,9 +36,9 @@ const RUNS = new Map<Lesson, Promise<LessonRun>>()
 export const played = (lesson: Lesson): Promise<LessonRun> => getOrAdd(RUNS, lesson, () => play(lesson))
 
 /** The run that an answer to the last part's question plays, and where it stops. */
-export function outcomeOf(run: LessonRun, { actions = [], delayMs = 0, moment }: Answer) {
+export function outcomeOf(run: LessonRun, { actions = [], delayMs = 0, moment, skipsLaterActions }: Answer) {
   const { stop: asked } = run.partPositions.at(-1)
-  let { document } = run
+  let document = skipsLaterActions ? withoutActionsAfter(run.document, asked.at) : run.document
   for (const action of actions) document = withAction(document, { ...action, atMs: asked.at + 1 + delayMs } as Action)
   for (const ms of PATIENCE_MS) {
     const trace = traceOf({ ...document, untilMs: asked.at + (moment.afterMs ?? delayMs) + ms })

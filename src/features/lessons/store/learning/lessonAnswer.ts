@@ -16,6 +16,7 @@ import { hasRightAnswer, judgingPart } from '#features/lessons/facts/questions.t
 import type { Answer, Lesson, LessonAction, Question } from '#model/lesson/document.ts'
 import { lessonText, type LessonText } from '#model/lesson/text.ts'
 import type { Action } from '#model/scenario/document.ts'
+import { withoutActionsAfter } from '#model/scenario/edit.ts'
 import type { App } from '#store/app.ts'
 import type { BranchName } from '#store/session/branchName.ts'
 import type { ChosenAnswer, OpenPanels } from '#store/session/openPanels.ts'
@@ -128,16 +129,19 @@ export function performAction({ intents, store }: App, action: LessonAction, nam
 
 /** Performs the answer's actions on a new branch, without the learner's later ones. Returns false if one was refused. */
 function performAnswerActions(app: App, lesson: Lesson, question: Question, answer: Answer): boolean {
-  const { text, actions = [], delayMs, moment } = answer
+  const { text, actions = [], delayMs, moment, skipsLaterActions } = answer
   const { text: prompt, answers = [] } = question
-  if (actions.length === 0) return true
+  if (actions.length === 0 && !skipsLaterActions) return true
   const { intents, store } = app
   // If all answers run the same actions, the learner only predicts the result. Name the branch after the question's
   // first sentence then, because the chosen answer may be wrong.
   const isPrediction = answers.length > 1 && answers.every((other) => sameJson(other.actions, actions))
   const name = isPrediction ? branchNameFromText(app, prompt, AFTER_FIRST_SENTENCE) : branchNameFromText(app, text)
   const asked = store.getState()
-  const document = withoutUserActionsAfter(lesson, currentBranch(asked).document, asked.cursor.at)
+  const askedIn = currentBranch(asked).document
+  const document = skipsLaterActions
+    ? withoutActionsAfter(askedIn, asked.cursor.at)
+    : withoutUserActionsAfter(lesson, askedIn, asked.cursor.at)
   editInNewBranch(app.opener.writer, document, name)
   // A new branch comes with a notice that offers to go back. It is needless here, because `undoAnswer` goes back.
   for (const { n: id, key } of store.getState().notices) if (key === 'notice.branched') intents.dismiss(id)

@@ -118,6 +118,7 @@ async function waitForJump(app: App, lesson: Lesson): Promise<'arrived' | 'userL
 async function playOnFrom(app: App, lesson: Lesson, partIndex: number): Promise<NextResult> {
   // Pause first: while the run plays, `lessonPace.ts` would call us again on each change below.
   app.intents.setPlaying(false)
+  const watchedOrdinal = ordinalWatchedByAnswer(app)
   undoAnswer(app) // Returns to the lesson's own run, if the user's answer to a quiz has changed it.
   uncoverWhatIsPointedAt(app, lesson.parts[partIndex + 1]) // Closes panels that hide what the next part points at.
   const { goal } = lesson.parts[partIndex] ?? {}
@@ -135,9 +136,15 @@ async function playOnFrom(app: App, lesson: Lesson, partIndex: number): Promise<
   const stop = stopIfSimulated ?? (await simulateToPart(app, lesson, partIndex + 1))
   if (stop === 'cancelled') return 'handled'
   if (stop === 'missing') return playToStrayAction(app, lesson)
-  if (wouldShowNextPart(app, lesson, partIndex, stop)) playOrSkipTo(app, stop)
+  if (stop.ordinal > watchedOrdinal && wouldShowNextPart(app, lesson, partIndex, stop)) playOrSkipTo(app, stop)
   else await goToPart(app, partIndex + 1)
   return 'handled'
+}
+
+/** How far an answer without actions has played the lesson's own run, which Next need not play again; else -1. */
+function ordinalWatchedByAnswer({ store, panels }: App): number {
+  const { current, cursor } = store.getState()
+  return panels.getState().answer?.from?.branch === current ? cursor.ordinal : -1
 }
 
 /** If Next is pressed twice while the worker simulates, both presses end here: the first plays, the second skips. */

@@ -6,6 +6,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { useWords } from '#ui/widgets/context.ts'
 import type { ReactNode } from 'react'
 import { changeTexts } from '../challenge/changeText.ts'
+import { commandOf } from '../requests/curl.ts'
 import styles from './handout.module.css'
 
 /** Ruled lines for handwriting. */
@@ -44,7 +45,8 @@ function solutionOf({ answers = [], explanation }: Question, format: LessonTextF
   const lines = answers.flatMap((answer, index) => {
     const isListed = hasCorrect ? answer.correct : answer.explanation
     const letter = String.fromCodePoint('A'.charCodeAt(0) + index)
-    return isListed ? [`${letter}. ${format(answer.text)}`, format(answer.explanation)] : []
+    const command = answer.request ? commandOf(answer.request) : ''
+    return isListed ? [`${letter}. ${format(answer.text)}`, command, format(answer.explanation)] : []
   })
   return [...lines, format(explanation)]
 }

@@ -6,7 +6,7 @@ import { termsOfParts } from '#features/lessons/facts/lessonTerms.ts'
 import { partTextFormatter, type LessonTextFormatter } from '#features/lessons/views/placeholders.ts'
 import { displayedAnswers, predictionsJudgedAt } from '#features/lessons/facts/questions.ts'
 import { stopOfPart } from '#features/lessons/store/authoring/editorRun.ts'
-import type { Lesson, Part } from '#model/lesson/document.ts'
+import type { Lesson, LessonReply, Part } from '#model/lesson/document.ts'
 import { goalItems } from '#model/lesson/goal.ts'
 import type { Cursor } from '#store/session/session.ts'
 import { type ReactNode, useMemo } from 'react'
@@ -14,6 +14,8 @@ import { imageUrl, type Picture } from '#ui/pictures/picture.ts'
 import { TermList } from '#ui/widgets/TermList.tsx'
 import { useWords } from '#ui/widgets/context.ts'
 import { itemText } from '../challenge/goalText.ts'
+import { RunbookList } from '../requests/Runbook.tsx'
+import { Terminal } from '../requests/Terminal.tsx'
 import type { Sheet } from './FigureSheet.tsx'
 import styles from './handout.module.css'
 import { Head, type HeadProps } from './Head.tsx'
@@ -60,6 +62,7 @@ interface PartProps {
   readonly picture: Picture | null
   readonly stop: Cursor | null
   readonly result: Result | null
+  readonly replies: readonly LessonReply[] | undefined
   readonly format: LessonTextFormatter
   readonly hasWritingLines: boolean
   readonly isLast: boolean
@@ -79,7 +82,7 @@ function PrintedResult({ result, heading }: { readonly result: Result; readonly 
 }
 
 function PartSheet(props: PartProps): ReactNode {
-  const { part, heading, answered, picture, stop, result, format, hasWritingLines, isLast } = props
+  const { part, heading, answered, picture, stop, result, replies, format, hasWritingLines, isLast } = props
   const isAnsweredByRun = part.goal !== undefined || part.question?.answers?.some(({ actions }) => actions)
   const { t, seconds } = useWords('handout')
   return (
@@ -111,6 +114,12 @@ function PartSheet(props: PartProps): ReactNode {
           </p>
         ))}
       </div>
+      {part.requests?.map((request, n) => (
+        <div key={n} className={styles.request}>
+          <Terminal request={request} reply={replies?.[n]} />
+          {request.text ? <p className={styles.written}>{format(request.text)}</p> : null}
+        </div>
+      ))}
       <Exercise part={part} format={format} />
       {hasWritingLines ? <Lines count={2} /> : null}
     </section>
@@ -129,6 +138,17 @@ function Glossary({ lesson }: { readonly lesson: Lesson }): ReactNode {
   )
 }
 
+function PrintedRunbook({ lesson, format }: Readonly<{ lesson: Lesson; format: LessonTextFormatter }>): ReactNode {
+  const { t } = useWords('requests')
+  if (!lesson.runbook) return null
+  return (
+    <section className={styles.runbook}>
+      <h2>{t('runbook')}</h2>
+      <RunbookList entries={lesson.runbook} formatText={format} />
+    </section>
+  )
+}
+
 /** The parts with their answers in the same order as on the screen. */
 function partsAsDisplayed(lesson: Lesson): Part[] {
   return lesson.parts.map((part, index) => {
@@ -137,14 +157,15 @@ function partsAsDisplayed(lesson: Lesson): Part[] {
   })
 }
 
-interface SheetsProps extends HeadProps, Pick<ReturnType<typeof usePictures>, 'printedLesson' | 'runOf' | 'pictures'> {
+interface SheetsProps
+  extends HeadProps, Pick<ReturnType<typeof usePictures>, 'printedLesson' | 'runOf' | 'pictures' | 'replies'> {
   readonly cover: Sheet | undefined
   readonly printsAnswers: boolean
   readonly hasWritingLines: boolean
 }
 
 export function Sheets(props: SheetsProps): ReactNode {
-  const { printedLesson: lesson, runOf, pictures, printsAnswers, hasWritingLines, ...head } = props
+  const { printedLesson: lesson, runOf, pictures, replies, printsAnswers, hasWritingLines, ...head } = props
   const words = useWords('handout')
   const formatOf = (index: number): LessonTextFormatter => partTextFormatter(words, lesson, runOf(index).trace, index)
   const results = lesson.parts.map(({ showsResult }, index) => {
@@ -167,6 +188,7 @@ export function Sheets(props: SheetsProps): ReactNode {
           picture={pictures[index] ?? null}
           stop={stopOfPart(lesson, runOf(index).trace, index)}
           result={results[index] ?? null}
+          replies={replies[index]}
           format={formatOf(index)}
           isLast={index === parts.length - 1}
         />
@@ -194,6 +216,7 @@ export function Sheets(props: SheetsProps): ReactNode {
           </ul>
         </section>
       ) : null}
+      <PrintedRunbook lesson={lesson} format={formatOf(lesson.parts.length - 1)} />
       {printsAnswers ? <Answers lesson={{ ...lesson, parts }} {...{ headings, formatOf, runOf }} /> : null}
     </article>
   )

@@ -21,7 +21,7 @@ import { type Branch, currentBranch, type Session } from '#store/session/session
 import type { Shot } from '#ui/pictures/shot.ts'
 import { flowSelectors, lineSelector, panelSelector, stateSelector } from '../lessons/selectors.ts'
 
-export type SimulatedLesson = Pick<Branch, 'trace' | 'scenario'>
+export type SimulatedLesson = Pick<Branch, 'trace' | 'scenario' | 'document'>
 
 /**
  * Reuses the run that is open in the page if it reaches every part, and else simulates the lesson with its exercises
@@ -38,7 +38,7 @@ async function simulateLessonForPrint(
   if (reachesAllParts) return branch
   const simulated = await simulateLesson(lesson, run)
   const parsed = simulated && parseScenario(simulated.document)
-  if (simulated && parsed?.ok) return { trace: simulated.trace, scenario: parsed.value }
+  if (simulated && parsed?.ok) return { trace: simulated.trace, scenario: parsed.value, document: simulated.document }
   return isOpen ? branch : null
 }
 

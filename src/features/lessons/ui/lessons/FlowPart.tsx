@@ -106,8 +106,9 @@ export function FlowPart(props: FlowPartProps): ReactNode {
   const { now, sheet } = useNow()
   const selected = sheet.rows[useSession(selectedRowIndex)]
   const isAtEnding = useOpenPanels((panels) => panels.isAtEnding)
-  const { showsResult, goal } = lesson.parts[progress.part] ?? {}
-  const hasCounter = !isAtEnding && !goal && !(showsResult && place === 'atPart')
+  const { showsResult, requests, goal } = lesson.parts[progress.part] ?? {}
+  const hasOwnFigures = (showsResult || requests !== undefined) && place === 'atPart'
+  const hasCounter = !isAtEnding && !goal && !hasOwnFigures
   if (selected)
     return (
       <div className={styles.row}>

@@ -1,0 +1,15 @@
+export default {
+  ask: '向 Marathon 查询',
+  choose: '选择一个请求，查看 Marathon 的响应。',
+  waiting: '正在等待响应…',
+  failed: '无法模拟响应：{why}',
+  status: 'HTTP {status}',
+  'status.excerpt': 'HTTP {status} · 仅显示部分字段',
+  copy: '复制',
+  copyCommand: '复制命令',
+  address: '请把 MARATHON 设为 Marathon 的地址，例如 Mesoscope 实时集群的 http://localhost:4173。',
+  runbook: '排障手册',
+  'runbook.copy': '复制排障手册',
+  'runbook.read': '查看',
+  'runbook.fix': '处理',
+} as const
