@@ -1,5 +1,5 @@
 // @module-tag long
-/** Links and progress of 1.11, for the lessons whose texts, stops or place in the course have changed since. */
+/** Links and progress of 1.11 and 1.12, for the lessons whose texts, stops or place in the course have changed since. */
 import { openLink } from '#store/links/openLink.ts'
 import { nearApp } from '#store/nearApp.fixture.ts'
 import { expect, it, vi } from 'vitest'
@@ -7,18 +7,22 @@ import { learnerProgressStore, parseLearning } from './learning/learning.ts'
 import { continueLesson, loadBuiltInLesson } from './learning/lessonOpening.ts'
 import { progressStateOf } from '#model/lesson/progress.ts'
 import LINKS from './links-of-1.11.fixture.json'
+import LINKS_OF_1_12 from './links-of-1.12.fixture.json'
 
 const eventually = (check: () => void) => vi.waitFor(check, { timeout: 60_000 })
 
-it.each(LINKS)('a link to part $part of $id opens that part at $atMs ms', async ({ id, part, atMs, link }) => {
-  const { app, work } = nearApp()
-  await openLink(app.opener, link, { restore: false })
-  await eventually(() => {
-    work()
-    expect(app.panels.getState()).toMatchObject({ lesson: { id }, part: part - 1, isSeekingPart: false })
-    expect(app.store.getState().cursor.at).toBe(atMs)
-  })
-})
+it.each([...LINKS, ...LINKS_OF_1_12])(
+  'a link to part $part of $id opens that part at $atMs ms',
+  async ({ id, part, atMs, link }) => {
+    const { app, work } = nearApp()
+    await openLink(app.opener, link, { restore: false })
+    await eventually(() => {
+      work()
+      expect(app.panels.getState()).toMatchObject({ lesson: { id }, part: part - 1, isSeekingPart: false })
+      expect(app.store.getState().cursor.at).toBe(atMs)
+    })
+  },
+)
 
 it.each([
   ['why-waiting', 7],

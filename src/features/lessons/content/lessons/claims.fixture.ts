@@ -107,6 +107,17 @@ export const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>
     ],
     ['After more than 3 minutes', (r) => Math.floor(r.seconds(sent('ACCEPT')) / 60), 3],
   ],
+  'on-call': [
+    ['It is reserved for a role', (r) => r.agents('marathon'), ['agent-1']],
+    ['Send it with force=true', (r) => r.agents('marathon'), ['public-1', 'agent-1']],
+    [
+      'Raise the app’s mem to 1024',
+      (r) => [r.count(sent('409')), r.states('scheduler').includes('FAILED')],
+      [0, false],
+    ],
+    ['Raise the grace period to 60 s', (r) => r.count(sent('deployment_success')), 1],
+    ['Wait for the network', (r) => [r.count(sent('ACCEPT')), r.states('scheduler')], [0, 'TASK_RUNNING']],
+  ],
   'saying-no': [
     ['In 5 to 6 seconds', (r) => r.seconds(OFFER), 5],
     ['It is never launched', (r) => [r.tasks('batch'), r.count(sent('resourceOffers', { to: 'batch' }))], [0, 0]],

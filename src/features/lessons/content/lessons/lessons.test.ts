@@ -55,11 +55,13 @@ function textsOf(lesson: Lesson) {
     subtitle,
     summary,
     ...takeaways,
+    ...(lesson.runbook ?? []).flatMap(({ symptom, fix }) => [symptom, fix]),
     ...parts.flatMap((part) => [
       part.title,
       part.text,
       part.notes,
       ...[part.task?.text, part.task?.hint, part.button, part.progress].filter(Boolean),
+      ...(part.requests ?? []).flatMap(({ label, text }) => [label, text]).filter(Boolean),
       ...(part.goal ? [...part.goal.hints, part.goal.cause, part.goal.solution.text] : []),
     ]),
     ...questions.flatMap(({ text, answers = [] }) => [text, ...answers.map((answer) => answer.text)]),
@@ -224,7 +226,9 @@ describe('the lessons', () => {
   })
 
   it('keep the released numbers of their parts, which links and stored progress name', () => {
-    expect(lessons.map(({ parts }) => parts.length).join(' ')).toBe('14 10 9 7 11 12 7 8 10 7 6 5 9 8 13 10 11 9 9 8')
+    expect(lessons.map(({ parts }) => parts.length).join(' ')).toBe(
+      '14 10 9 7 11 12 7 8 10 7 6 5 9 8 13 10 11 9 9 8 11',
+    )
   })
 
   it('end with two or three takeaways, and lead only to challenges that exist', () => {
@@ -504,7 +508,7 @@ it('keeps the released indexes of the right answers, which stored progress refer
   const rightIndexes = ({ parts }: Lesson) =>
     parts.map(({ question }) => question?.answers.findIndex(({ correct }) => correct) ?? '').join('')
   expect(lessons.map(rightIndexes).join(' ')).toBe(
-    '1201 20 1022 01 2011 120 21 012 201 201 120 10 2010 201 201 021 11 012 201 102',
+    '1201 20 1022 01 2011 120 21 012 201 201 120 10 2010 201 201 021 11 012 201 102 12012',
   )
 })
 

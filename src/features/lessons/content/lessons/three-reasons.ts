@@ -1,5 +1,6 @@
 import { submitApp } from '#content/appActions.ts'
 import { both, highlight, host, lesson, prediction } from './parts.ts'
+import { DECLINE_REASONS } from './requests.ts'
 
 const HOSTS = [highlight('agent', 'agent-1'), highlight('agent', 'agent-2')]
 const MARATHON = highlight('lane', 'marathon')
@@ -78,9 +79,12 @@ export const THREE_REASONS = lesson({
       progress: both('Marathon checks each offer', 'Marathon 逐一检查邀约'),
       title: both('Reason 1: it fits no host', '原因 1：哪台主机都放不下'),
       text: both(
-        'An instance must fit on one host, so Marathon declines and waits. The unfinished deployment locks /db, so your fix needs force=true.',
-        '一个实例必须放在同一台主机上，所以 Marathon 拒绝邀约并继续等待。未完成的部署锁住了 /db，所以修改时要加上 force=true。',
+        'An instance must fit on one host, so Marathon declines and waits. On a real cluster, its queue says why. The unfinished deployment locks /db, so your fix needs force=true.',
+        '一个实例必须放在同一台主机上，所以 Marathon 拒绝邀约并继续等待。在真实的集群上，它的队列会给出原因。未完成的部署锁住了 /db，所以修改时要加上 force=true。',
       ),
+      requests: [
+        { ...DECLINE_REASONS, text: both('$MARATHON is Marathon’s address.', '$MARATHON 是 Marathon 的地址。') },
+      ],
       button: both('Ask for 2 GB', '改为申请 2 GB'),
       notes: both(
         'Marathon reports no error: it cannot know that no larger host will join. Without force, it refuses the update with 409 Conflict.',
@@ -172,8 +176,8 @@ export const THREE_REASONS = lesson({
       ),
       button: both('Submit /admin', '提交 /admin'),
       notes: both(
-        'Removing a scheduler also kills its tasks, but reports had none. A full cluster is the other cause of getting no offers.',
-        '移除调度器也会终止它的任务，不过 reports 没有任务。收不到邀约的另一个原因是集群已满。',
+        'Removing a scheduler also kills its tasks, but reports had none. A full cluster is another cause of getting no offers.',
+        '移除调度器也会终止它的任务，不过 reports 没有任务。集群已满也是收不到邀约的原因之一。',
       ),
     },
     {
@@ -225,10 +229,13 @@ export const THREE_REASONS = lesson({
     },
   ],
   takeaways: [
-    both('Declined offers: check CPUs, memory, ports and constraints.', '邀约被拒绝：检查 CPU、内存、端口和约束。'),
     both(
-      'No offers: the cluster is full, or another scheduler is holding them.',
-      '收不到邀约：集群已满，或者别的调度器占着邀约。',
+      'Declined offers: check CPUs, memory, ports, constraints and roles.',
+      '邀约被拒绝：检查 CPU、内存、端口、约束和角色。',
+    ),
+    both(
+      'No offers: usually the cluster is full, or another scheduler is holding them.',
+      '收不到邀约：通常是集群已满，或者别的调度器占着邀约。',
     ),
     both('At work: GET /v2/queue says why offers were declined.', '工作中：GET /v2/queue 会给出拒绝邀约的原因。'),
   ],

@@ -3,6 +3,7 @@ import { act, screen, waitFor } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { DEMO } from '#features/lessons/content/lessons/demo.ts'
 import { COURSE, loadCourse } from '#features/lessons/content/lessons/index.ts'
+import { ON_CALL } from '#features/lessons/content/lessons/on-call.ts'
 import { WHO_IS_NEXT } from '#features/lessons/content/lessons/who-is-next.ts'
 import { scoredParts } from '#features/lessons/facts/questions.ts'
 import { learnerProgressStore, parseLearning } from '#features/lessons/store/learning/learning.ts'
@@ -86,7 +87,7 @@ it('lists and copies the first answers in a trainer’s own lesson', async () =>
 })
 
 it('copies the whole course at its last ending, and counts the lessons that are left', async () => {
-  const { app, user } = await showEnding(WHO_IS_NEXT)
+  const { app, user } = await showEnding(ON_CALL)
   const finished = course.slice(0, -1).filter(({ id }) => id !== 'upgrade')
   const recordOf = ({ parts }: Lesson) => ({
     reached: parts.length,
@@ -109,7 +110,7 @@ it('copies the whole course at its last ending, and counts the lessons that are 
 })
 
 it('does not call a question skipped that was answered before the lesson was started again', async () => {
-  const { app, user } = await showEnding(WHO_IS_NEXT)
+  const { app, user } = await showEnding(ON_CALL)
   const demo = { reached: DEMO.parts.length, done: true, answered: scoredParts(DEMO), answers: {} }
   act(() => learnerProgressStore(app).setState(parseLearning(JSON.stringify({ version: 1, lessons: { demo } }))))
   const [, ofDemo] = (await copiedResult(user)).split('\n\n')

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { COURSE, lessonAfter, LESSONS } from '#features/lessons/content/lessons/index.ts'
-import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
+import { COURSE, lessonAfter, LESSONS, loadBuiltInLesson } from '#features/lessons/content/lessons/index.ts'
+import { learnerProgressStore, parseLearning } from '#features/lessons/store/learning/learning.ts'
 import { renderInApp } from '#ui/render.fixture.tsx'
 import { Learn } from './Learn.tsx'
 
@@ -16,6 +16,25 @@ it('begins with the course, and lists every lesson once, in the order of Next le
   const further = idsIn(document.body).slice(COURSE.length)
   expect(further).toEqual(LESSONS.map(({ id }) => id).filter((id) => !COURSE.includes(id)))
   for (const ids of [COURSE, further]) expect(ids.map((id) => lessonAfter(id))).toEqual([...ids.slice(1), undefined])
+})
+
+it('keeps all the progress of someone who finished the course of 1.12, and recommends On call', async () => {
+  const ids = ['demo', 'twelve-steps', 'three-reasons', 'upgrade', 'duplicate', 'who-is-next', 'half-the-cluster-free']
+  const firstAnswers = { 0: { index: 0, isJudged: true } }
+  const recordOf = async (id: string) => ({
+    reached: (await loadBuiltInLesson(id)).parts.length,
+    done: true,
+    firstAnswers,
+  })
+  const lessons = Object.fromEntries(await Promise.all(ids.map(async (id) => [id, await recordOf(id)])))
+  const { app } = await renderInApp(<Learn about={null} />)
+  const learning = learnerProgressStore(app)
+  act(() => learning.setState(parseLearning(JSON.stringify({ version: 1, lessons }))))
+  const recommended = await screen.findByRole('button', { name: 'Start: On call' })
+  expect(recommended.dataset.variant).toBe('primary')
+  const completed = [...document.querySelectorAll<HTMLElement>('[data-progress=completed]')]
+  expect(completed.map(({ dataset }) => dataset.lesson).toSorted()).toEqual(ids.toSorted())
+  expect(learning.getState().lessons).toMatchObject(lessons)
 })
 
 it('exports, clears and imports the progress, and refuses other files', async () => {

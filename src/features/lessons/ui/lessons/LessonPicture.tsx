@@ -105,6 +105,13 @@ const PICTURE_BY_LESSON_ID: Readonly<Record<string, ReactNode>> = {
     block('capacity', 54, 31, 34, 22),
     block('task', 58, 35, 20, 14),
   ],
+  // A terminal with a command, and a reply in which one line matters.
+  'on-call': [
+    block('capacity', 10, 8, 76, 44),
+    <path key="prompt" data-paint="arrow" d="M17 14l5 4-5 4M27 18h34" />,
+    <path key="reply" data-paint="line" d="M17 29h44M17 45h30" />,
+    block('shortage', 17, 33, 58, 8),
+  ],
   'twelve-steps': sequenceDiagram(ALL_LANES, [...LAUNCH, message('status', 3, 2)]),
   'saying-no': sequenceDiagram(['scheduler', 'master'], [...REFUSAL, ...REFUSAL]),
   // An app on its way into an offer.
