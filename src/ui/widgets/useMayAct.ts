@@ -9,6 +9,12 @@ export function useMayAct(): boolean {
   })
 }
 
+/** Whether New app and Break it are shown. A lesson's ending has its own choices instead. */
+export function useShowsActionButtons(): boolean {
+  const isAtEnding = useOpenPanels((panels) => panels.isAtEnding)
+  return useMayAct() && !isAtEnding
+}
+
 /** Flow's list of apps has their menus, so an exercise needs it too. */
 export function useShowsFlowApps(): boolean {
   return useOpenPanels(({ lessonPanels, isTaskOpen }) => lessonPanels?.cluster !== false || isTaskOpen)
