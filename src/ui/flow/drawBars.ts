@@ -6,7 +6,17 @@ import { stepsUntil, IN_FLIGHT_MS, isRealEnd, workloadOwner } from '#facts/histo
 import { select } from 'd3'
 import { fillOf, trackOpacityOf } from '../theme/fills.ts'
 import { type Lane, placeCpus, scaleFor } from './lanes.ts'
-import { aboveView, barTop, belowView, hasChanged, leftOf, markY, rowDuring, type Scene } from './scene.ts'
+import {
+  aboveView,
+  barTop,
+  belowView,
+  drawnChangeOf,
+  hasChanged,
+  leftOf,
+  markY,
+  rowDuring,
+  type Scene,
+} from './scene.ts'
 
 /** A shorter part of a bar is left to the next one. */
 const MIN_PART_PX = 4
@@ -30,8 +40,10 @@ function partsOf(scene: Scene, bar: TaskBar) {
   const bottom = Math.max(top + MIN_PART_PX, yOrOpen(scene, to))
   const parts: { look: TaskLook; top: number; bottom: number }[] = []
   for (const record of records) {
-    const y = record === from ? top : Math.max(top, yOrOpen(scene, record))
     const look = lookAt(run, task, record)
+    const isHealthy = look === 'serving' && record <= scene.known.ordinal
+    const drawn = isHealthy ? drawnChangeOf(scene.sheet, task.id, record) : record
+    const y = record === from ? top : Math.max(top, yOrOpen(scene, drawn))
     const last = parts.at(-1)
     if (last && (last.look === look || bottom - y < MIN_PART_PX || y > scene.nowY)) continue
     if (last) last.bottom = y

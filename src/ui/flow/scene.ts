@@ -1,4 +1,5 @@
 /** What the drawing of Flow's sheet needs to know, and the geometry that its parts share. */
+import { IN_FLIGHT_MS } from '#facts/history/steps.ts'
 import { sameJson } from '#base/json.ts'
 import { type TaskBar, taskBarsOf } from '#views/flow/bars.ts'
 import { hasCrashedInLoop } from '#views/flow/crashLoops.ts'
@@ -103,6 +104,20 @@ export function rowDuring(sheet: FlowSheet, ordinal: number): FlowRow | undefine
 export function markY(sheet: FlowSheet, ordinal: number): number {
   const row = rowDuring(sheet, ordinal)
   return row ? arrowY(row) : sheet.yOfRecord(ordinal)
+}
+
+/**
+ * The record at whose place a task's bar changes. One row stands for several tasks that become healthy, although the
+ * first of them may already have caused the next row. All their bars change at that one row.
+ */
+export function drawnChangeOf(sheet: FlowSheet, taskId: string, ordinal: number): number {
+  const sinceMs = sheet.run.timeOf(ordinal) - IN_FLIGHT_MS
+  for (let index = sheet.lastIndex((row) => firstRecordOf(row) <= ordinal); index >= 0; index -= 1) {
+    const row = sheet.rows[index] as FlowRow
+    if (sheet.run.timeOf(row.stop) < sinceMs) break
+    if (row.kind === 'healthy' && row.tasks.includes(taskId)) return firstRecordOf(row)
+  }
+  return ordinal
 }
 
 export function barsInView(view: Pick<Scene, 'sheet' | 'lanes' | 'known' | 'topY' | 'nowY'>): readonly TaskBar[] {
