@@ -14,6 +14,7 @@ export function hiddenSubjects(subjects: readonly Subject[]): readonly string[] 
     if (kind === 'machines')
       return id === '*' ? '[data-machines]' : `[data-machine-row^="${id.replace('*', '')}"][data-subject]`
     if (kind === 'state') return '[data-lane] [data-transition][data-subject]'
+    if (kind === 'beliefs') return '[data-strips][data-subject]'
     if (kind === 'lane') return '[data-lane][data-subject]'
     return (kind === 'app' ? ['app', 'framework'] : [kind]).map((one) => `[data-subject][data-${one}="${id}"]`).join()
   }

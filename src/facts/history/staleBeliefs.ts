@@ -1,7 +1,7 @@
 /** Whether the state in which one component has a task, an agent or a framework is no longer true. */
 import type { TraceMoment } from '../trace/moment.ts'
 import { historyOf } from './history.ts'
-import { IN_FLIGHT_MS, statesAt, stepAt, stepsUntil } from './steps.ts'
+import { statesAt, stepAt, stepsUntil } from './steps.ts'
 import type { Task } from './types.ts'
 
 /** `running` for the master's `live.running` and for Marathon's `Running`. */
@@ -33,31 +33,24 @@ export function isStaleTaskBelief(moment: TraceMoment, task: Task, kind: string,
   return BELIEVING_KINDS.test(kind) && isStaleState(moment, [task], state)
 }
 
-/** `tasks`: one task, or all containers of an instance. A launch whose updates arrive on time is never out of date. */
+/** `tasks`: one task, or all containers of an instance. A state is also out of date while an update is on its way. */
 function isStaleState(moment: TraceMoment, tasks: readonly Task[], state: string): boolean {
-  const { trace, ordinal, at } = moment
+  const { trace, ordinal } = moment
   const isAlive = (task: Task) => stepAt(task.processChanges, ordinal)?.isAlive
   const isAborted = (task: Task): boolean => isAlive(task) === undefined && hasLostHost(moment, task)
   const areDead = tasks.length > 0 && tasks.every((task) => isAlive(task) === false || isAborted(task))
-  const isHeld = tasks.some(({ agent, framework }) =>
-    [agent, 'master', framework].some((id) => !isReachable(moment, id)),
-  )
-  const isOldReport = (record: number): boolean =>
-    trace.nameAt(record) === 'TASK_RUNNING' &&
-    (isHeld ? record <= ordinal : (trace.at[record] as number) < at - IN_FLIGHT_MS)
-  const areLongRunning = (): boolean => tasks.length > 0 && tasks.every(({ records }) => records.some(isOldReport))
+  const isRunningReport = (record: number): boolean => record <= ordinal && trace.nameAt(record) === 'TASK_RUNNING'
+  const haveRun = (): boolean => tasks.length > 0 && tasks.every(({ records }) => records.some(isRunningReport))
   switch (lastName(state)) {
     case 'running':
     case 'killing':
       return areDead
     case 'staging':
     case 'starting':
-      return (
-        areDead || (tasks.every((task) => stepsUntil(task.processChanges, ordinal).length === 1) && areLongRunning())
-      )
+      return areDead || (tasks.every((task) => stepsUntil(task.processChanges, ordinal).length === 1) && haveRun())
     // An instance is provisioned again after its last task has died.
     case 'provisioned':
-      return (tasks.some(isAlive) && areLongRunning()) || (areDead && tasks.every(isAborted))
+      return (tasks.some(isAlive) && haveRun()) || (areDead && tasks.every(isAborted))
     case 'unreachable':
     case 'unreachableinactive':
       return tasks.some((task) => isAlive(task) && isReachable(moment, task.agent))

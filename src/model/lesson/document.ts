@@ -95,6 +95,7 @@ type SubjectKindWithId =
   | 'lane' // The head of a component's column in the sequence diagram.
   | 'state' // The component's current state, shown in that column.
   | 'machines' // A machine's line among all state machines of its instance. The id `*` highlights no line.
+  | 'beliefs' // "Who knows what" about the newest task of an app, or on an agent.
   | 'track' // A row of the timeline. Its id is that of a workload or component, or `shares` or `actions`.
   | 'bar' // A task's bars in the timeline.
 

@@ -98,7 +98,10 @@ describe('a Docker launch', () => {
     const launch = steps.filter(({ chain }) => chain.instance !== null)
     expect(new Set(launch.map(({ lines }) => lines.map(({ kind }) => kind).join())).size).toBe(1)
     for (const { ordinal, row, lines, others } of launch) {
-      expect(lines.filter(({ isOutOfDate }) => isOutOfDate)).toEqual([])
+      // Only the running process can be ahead of what the others know.
+      const isRunning = currentOf(lines.find(({ kind }) => kind === 'task'))?.state === 'running'
+      for (const line of lines.filter(({ isOutOfDate }) => isOutOfDate))
+        expect([isRunning, /running/i.test(line.state)], line.kind).toEqual([true, false])
       const lit = [...lines, ...others].flatMap(({ stops }) => stops.map((stop) => stop.isLit && stop.change.ordinal))
       for (const mark of row?.completeOrdinal === ordinal ? (row.marks ?? []) : [])
         if (mark.ordinal <= ordinal && !isPassing('', trace.newStateAt(mark.ordinal)))
@@ -126,7 +129,7 @@ it('marks the beliefs about a dead host as out of date, unless a lesson is askin
       lines.flatMap(({ isOutOfDate, kind }) => (isOutOfDate ? kind : [])),
     )
   const stale = staleKinds({})
-  expect(stale.find((kinds) => kinds.length > 0)).toEqual(['marathon/instance', 'master/task', 'master/agent'])
+  expect(stale).toContainEqual(['marathon/instance', 'master/task', 'master/agent'])
   expect(stale.at(-1)).toEqual([])
   expect([...staleKinds({ hidesCauses: true }), ...staleKinds({ isPredicting: true })].flat()).toEqual([])
 })

@@ -95,7 +95,8 @@ export default {
   'submit.backoffFactor': 'Backoff factor',
   'submit.maxDelay': 'Maximum launch delay, s',
   'submit.unreachableWait': 'Wait if unreachable, s',
-  'submit.hint.unreachableWait': 'Marathon starts no replacement during this time (unreachableStrategy).',
+  'submit.hint.unreachableWait':
+    'Marathon starts no replacement during this time (unreachableStrategy), and may wait up to 10 minutes longer.',
   'submit.hint.cmd':
     'sleep N, exit N and echo, joined by ; or &&, are simulated. Any other command runs until it is killed.',
   'submit.example': 'Use an example',

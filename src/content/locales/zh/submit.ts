@@ -94,7 +94,8 @@ export default {
   'submit.backoffFactor': '退避倍数',
   'submit.maxDelay': '最长启动延迟（秒）',
   'submit.unreachableWait': '不可达时等待（秒）',
-  'submit.hint.unreachableWait': '在此期间，Marathon 不会启动替代实例（unreachableStrategy）。',
+  'submit.hint.unreachableWait':
+    '在此期间，Marathon 不会启动替代实例（unreachableStrategy），之后最多还会再等 10 分钟。',
   'submit.hint.cmd': '会模拟 sleep N、exit N 和 echo（可用 ; 或 && 连接）；其他命令视为一直运行，直到被终止。',
   'submit.example': '使用示例',
   'submit.doPod': '提交 pod',

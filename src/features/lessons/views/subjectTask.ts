@@ -22,7 +22,10 @@ export function taskOfSubjects(run: DisplayedRun, subjects: readonly Subject[]):
       patterns.some((pattern) => idOf(task) !== null && matchesValue(pattern, idOf(task))),
     )
   }
-  const named = newest(['task', 'bar'], ({ id }) => id)
+  const named =
+    newest(['task', 'bar'], ({ id }) => id) ??
+    newest(['beliefs'], ({ workload }) => workload.id) ??
+    newest(['beliefs'], ({ agent }) => agent)
   if (named) return named
   const rows = subjects.filter((subject) => subject.kind === 'row')
   const pointsAtCursor = rows.some(({ match, ordinal }) => !match && ordinal === undefined)

@@ -78,7 +78,11 @@ export const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>
     ],
     ['The master sends it there', (r) => r.values(arrived('RunTaskMessage'), 'from'), 'master'],
     ['To the agent that started it', (r) => r.way('StatusUpdateMessage'), 'execdriver > agent-1'],
-    ['It waits for a free CPU', (r) => [r.count(sent('201')), r.tasks('marathon'), r.states('master')], [1, 1, '']],
+    [
+      'The agent sends it again',
+      (r) => [r.count(lost({ from: 'agent-1' })), r.seconds(arrived('StatusUpdateMessage', { to: 'master' }))],
+      [1, 10],
+    ],
   ],
   demo: [
     ['About 90 seconds', (r) => 23 + r.seconds(taskStateSeenBy('TASK_RUNNING', 'scheduler')), 87],
@@ -101,9 +105,12 @@ export const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>
   duplicate: [
     ['It keeps running', (r) => [r.count(lost({ name: 'PingSlaveMessage' })), r.count(sent('SIGTERM'))], [3, 0]],
     [
-      'It starts a second /mailer',
-      (r) => [r.values(taskStateSeenBy('TASK_RUNNING', 'scheduler'), 'agent'), r.count(sent('KILL'))],
-      ['agent-2', 0],
+      'As soon as it is told',
+      (r) => [
+        r.seconds(sent('ACCEPT')) - r.seconds(taskStateSeenBy('TASK_UNREACHABLE', 'scheduler')) <= 2,
+        r.count(sent('KILL')),
+      ],
+      [true, 0],
     ],
     ['After more than 3 minutes', (r) => Math.floor(r.seconds(sent('ACCEPT')) / 60), 3],
   ],

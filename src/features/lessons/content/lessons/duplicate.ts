@@ -83,13 +83,13 @@ export const DUPLICATE = lesson({
       ),
       question: prediction({
         text: both(
-          'The master will mark agent-1 unreachable. What does Marathon do?',
-          '管理节点即将把 agent-1 标记为不可达。Marathon 会怎么做？',
+          'The master will mark agent-1 unreachable. When does Marathon replace /mailer?',
+          '管理节点即将把 agent-1 标记为不可达。Marathon 何时替换 /mailer？',
         ),
         answers: [
-          both('It starts a second /mailer', '再启动一个 /mailer'),
-          both('It waits for agent-1 to return', '等待 agent-1 恢复'),
-          both('It kills /mailer first', '先终止原来的 /mailer'),
+          both('As soon as it is told', '一得知就立即替换'),
+          both('After a few more minutes', '再等几分钟之后'),
+          both('After a failed kill', '尝试终止它却失败之后'),
         ],
         correct: 0,
       }),
@@ -100,11 +100,11 @@ export const DUPLICATE = lesson({
     },
     {
       moment: { atMs: 138_000 },
-      subjects: HOSTS,
+      subjects: [...HOSTS, highlight('beliefs', 'agent-1')],
       progress: both('The master counts missed pings', '管理节点在统计没有应答的 ping'),
       title: both('Every customer gets two bills', '每位顾客都收到两份账单'),
       text: both(
-        'After 5 missed pings, the master reported /mailer as unreachable, and Marathon replaced it. Now both are running. DC/OS waits for 20 pings, about 5 minutes.',
+        'After 5 missed pings, the master reported /mailer as unreachable, and Marathon replaced it at once. Now both are running. DC/OS waits for 20 pings, about 5 minutes.',
         '连续 5 次 ping 没有应答后，管理节点报告 /mailer 不可达，Marathon 随即替换了它。现在两个都在运行。DC/OS 会等 20 次，大约 5 分钟。',
       ),
       button: both('Repair the link', '恢复链路'),
@@ -218,8 +218,8 @@ export const DUPLICATE = lesson({
       '多等一会儿，重复会变少，中断会变长。只有应用自己加锁才能杜绝重复。',
     ),
     both(
-      'At work: set inactiveAfterSeconds to 120, and also expungeAfterSeconds, when Marathon forgets the task.',
-      '工作中：把 inactiveAfterSeconds 设为 120，expungeAfterSeconds（多久后删除实例记录）也一样。',
+      'At work: set both inactiveAfterSeconds and expungeAfterSeconds to 120. Marathon may wait up to 10 minutes longer.',
+      '工作中：把 inactiveAfterSeconds 和 expungeAfterSeconds 都设为 120。Marathon 最多还会多等 10 分钟。',
     ),
   ],
   next: { setting: 'missedPings', part: 4 },
@@ -237,8 +237,8 @@ export const DUPLICATE = lesson({
         '在 unreachableStrategy 中设置更长的等待，代价是什么？',
       ),
       explanation: both(
-        'If the host is really dead, the app is down for that much longer.',
-        '如果主机真的宕机了，应用的中断时间也会相应变长。',
+        'If the host is really dead, the app is down for that much longer, plus up to 10 minutes until Marathon’s next reconciliation.',
+        '如果主机真的宕机了，应用的中断时间也会相应变长，还要再加上最多 10 分钟，等到 Marathon 下一次对账。',
       ),
     },
     {

@@ -149,7 +149,8 @@ function duplicateFigures({ document, stop, workload, all, before, app, variant 
     '7.question.answers.1.text': [10 * Math.round((before(3, sent('ACCEPT'))[0].at - cut.at) / 10_000)],
     '7.question.answers.2.text': [Math.floor(serviceOutagesOf(workload('/mailer'), stop(8)).at(-1).downMs / 60_000)],
     '8.text': [seconds(waitedMs), waitAt(8), minutes(checkIntervalMs)],
-    'takeaways.2': [waitAt(6)],
+    'takeaways.2': [waitAt(6), minutes(checkIntervalMs)],
+    'review.1.explanation': [minutes(checkIntervalMs)],
   }
 }
 

@@ -274,8 +274,8 @@ describe('the lessons', () => {
     expect(ids(first).slice(0, 8)).toEqual(
       expect.arrayContaining(['agent', 'client', 'executor', 'master', 'scheduler']),
     )
-    expect(first?.[2]?.map(({ id }) => id)).toEqual(['allocator', 'framework', 'offer'])
-    expect(ids(first)).toEqual(expect.arrayContaining(['accept', 'decline', 'filter', 'framework', 'status', 'task']))
+    expect(first?.[2]?.map(({ id }) => id)).toEqual(['offer'])
+    expect(ids(first)).toEqual(expect.arrayContaining(['accept', 'decline', 'status', 'task']))
     expect(ids(no)).toEqual(expect.arrayContaining(['filter', 'revive', 'suppress']))
     expect(ids(drf)).toEqual(expect.arrayContaining(['share', 'role']))
     expect(ids(quota)).toEqual(expect.arrayContaining(['drf', 'quota', 'role']))
@@ -468,14 +468,14 @@ describe('lesson 1', () => {
       .map((words) => words[lang])
       .join(' ')
 
-  it('uses at most 1,200 words in each language', () => {
+  it('uses at most 450 words in each language', () => {
     const count = (lang: 'en' | 'zh') =>
       [...new Intl.Segmenter(lang, { granularity: 'word' }).segment(said(lang))].filter(({ isWordLike }) => isWordLike)
         .length
-    expect(count('en')).toBeGreaterThan(500)
-    expect(count('en')).toBeLessThanOrEqual(1200)
-    expect(count('zh')).toBeGreaterThan(400)
-    expect(count('zh')).toBeLessThanOrEqual(1200)
+    for (const lang of ['en', 'zh'] as const) {
+      expect(count(lang)).toBeGreaterThan(250)
+      expect(count(lang)).toBeLessThanOrEqual(450)
+    }
   })
 })
 

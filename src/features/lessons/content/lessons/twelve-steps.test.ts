@@ -1,5 +1,9 @@
 import { expect, it, vi } from 'vitest'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { isStaleTaskBelief } from '#facts/history/staleBeliefs.ts'
+import { chainOfTask } from '#views/charts/chain.ts'
+import { stripAt } from '#views/charts/strips.ts'
 import { matchesRecord } from '#views/subjects/recordPattern.ts'
 import { findPartPositions } from '#features/lessons/views/lessonProgress.ts'
 import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
@@ -9,7 +13,7 @@ import { playLinkedLesson } from '#features/lessons/store/lessonLink.ts'
 import { nearApp } from '#store/nearApp.fixture.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { sent, taskStateSeenBy } from './events.ts'
-import { traceOf } from './runs.fixture.ts'
+import { played, scenarioOf, traceOf } from './runs.fixture.ts'
 import { TWELVE_STEPS } from './twelve-steps.ts'
 
 const { solution } = TWELVE_STEPS.parts[3].task
@@ -25,6 +29,19 @@ it.each(['/my-app', '/web', '/a', '/b'])('offers within a second, and follows th
   expect(stops[5].at - stops[4].at).toBeCloseTo(1000, -2)
   expect(hasHappened(stops[13], sent('REVIVE'))).toBe(false)
   expect(stops.slice(9, 12).map(informedAt)).toEqual(['agent', 'agent,master', 'agent,master,scheduler'])
+})
+
+it('marks the state machines that lag behind the process in steps 8 to 11', async () => {
+  const { trace, document, partPositions } = await played(TWELVE_STEPS)
+  const staleAt = ({ stop }) => {
+    const now = { trace, scenario: scenarioOf(document), ...stop }
+    const [task] = historyOf(now).tasks
+    const strips = chainOfTask(now, task).machines.map((machine) => stripAt(now, machine))
+    const stateOf = ({ stops }) => stops.find(({ phase }) => phase === 'current').state
+    const stale = strips.filter((strip) => isStaleTaskBelief(now, task, strip.kind, stateOf(strip)))
+    return stale.map(({ keeper }) => keeper.role).join()
+  }
+  expect(partPositions.slice(8, 12).map(staleAt)).toEqual(['', 'scheduler,master', 'scheduler', ''])
 })
 
 it('continues a run of release 1.5 after a reload and from a link, and starts over on the new scenario', async () => {

@@ -12,6 +12,8 @@ const SUBMIT_MS = 8000
 const SEED = 5
 const TITLE = both('Lesson: the 12 steps', '课程：十二个步骤')
 
+const BELIEFS = highlight('beliefs', 'agent-1')
+
 /** One hop of the task's TASK_RUNNING. */
 const runningUpdate = (from: string, to: string) =>
   lastRowOf(sent('StatusUpdateMessage', { from, to, 'body.update.status.state': 'TASK_RUNNING' }))
@@ -30,8 +32,8 @@ export const TWELVE_STEPS = lesson({
       subjects: [highlight('lane', 'master')],
       title: both('Five columns, one launch', '参与启动的五方'),
       text: both(
-        'This view, the Overview, has a column for each kind of program and a row for each message. The columns are you (the client), the scheduler (Marathon), the master, the agents, and the executors that run your processes. The master keeps track of what each agent has free.',
-        '这个视图叫“概览”：每类程序占一列，每条消息占一行。各列依次是你（客户端）、调度器（Marathon）、管理节点、代理节点，以及运行进程的执行器。管理节点记录着每个代理节点的空闲资源。',
+        'Now in slow motion: a launch takes twelve steps. The columns are you (the client), the scheduler (Marathon), the master, the agents and their executors. Each arrow is a message.',
+        '现在放慢来看：一次启动有十二步。各列依次是你（客户端）、调度器（Marathon）、管理节点、代理节点和执行器。每个箭头是一条消息。',
       ),
       notes: both(
         'Point at the five columns from left to right. Ask which of them will talk to each other, and collect the guesses.',
@@ -39,10 +41,10 @@ export const TWELVE_STEPS = lesson({
       ),
     },
     {
-      title: both('1 · You find the scheduler', '1 · 你找到调度器'),
+      title: both('1 · You find Marathon', '1 · 你找到 Marathon'),
       text: both(
-        'Before anything can start, you need the scheduler’s address. You look it up, for example through Mesos-DNS.',
-        '要启动应用，先得知道调度器的地址，例如通过 Mesos-DNS 查询。',
+        'First, you look up Marathon’s address, for example through Mesos-DNS.',
+        '首先要查到 Marathon 的地址，例如通过 Mesos-DNS。',
       ),
       question: prediction({
         text: both('How will Marathon get resources for its apps?', 'Marathon 会怎样为应用获得资源？'),
@@ -61,11 +63,10 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: sent('resourceOffers'),
-      subjects: [lastRowOf(sent('SUBSCRIBE')), CURRENT_ROW],
-      title: both('2 · The master offers resources', '2 · 管理节点发出资源邀约'),
+      title: both('2 · The master makes an offer', '2 · 管理节点发出资源邀约'),
       text: both(
-        'Marathon has subscribed as a framework, without saying what it needs. The master’s allocator decides which framework is next, and sends it an agent’s free resources as an offer.',
-        'Marathon 已注册为框架，但并未提出资源需求。管理节点的分配器选出一个框架，给它发一份资源邀约，列出某个代理节点的空闲资源。',
+        'Nobody asked for an amount. The master just offers what agent-1 has free.',
+        '没有人提出过数量。管理节点只是把 agent-1 的空闲资源作为邀约发出。',
       ),
       notes: both(
         'A common misconception: “the scheduler asks for resources”. Let the class find where the arrow starts.',
@@ -74,11 +75,11 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: { atMs: SUBMIT_MS },
-      subjects: [lastRowOf(sent('DECLINE')), lastRowOf(filterInstalled('marathon'))],
-      title: both('3 · With nothing to run, the scheduler declines', '3 · 没有要运行的任务，调度器拒绝邀约'),
+      subjects: [lastRowOf(sent('DECLINE'))],
+      title: both('3 · Marathon declines', '3 · Marathon 拒绝邀约'),
       text: both(
-        'Nobody has submitted an app yet. The decline sets a filter: for 120 seconds, Marathon is not offered these resources again. Other frameworks can still get them. Marathon then suppresses offers. It asks for them again when it has work, as in the demo.',
-        '还没有人提交应用。Marathon 拒绝时会设置过滤器：120 秒内不再接收这些资源，其他框架不受影响。随后它暂停接收邀约，有任务时再重新请求，就像演示中那样。',
+        'It has nothing to run, so it also tells the master to stop sending offers. The cluster is now quiet.',
+        '它没有要运行的任务，所以还让管理节点别再发邀约。集群安静了下来。',
       ),
       task: {
         text: both('Submit an app with one instance of 128 MB.', '提交一个应用：一个实例，128 MB 内存。'),
@@ -97,37 +98,37 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: sent('UPDATE_FRAMEWORK'),
-      subjects: [lastRowOf(filterInstalled('marathon')), lastRowOf(sent('POST /v2/apps'))],
+      subjects: [lastRowOf(sent('POST /v2/apps')), BELIEFS],
       title: both('4 · You submit an app', '4 · 你提交应用'),
       text: both(
-        'Marathon stores {app} and answers right away, but nothing is running yet: “scheduled” means waiting, not placed. Marathon needs an offer that fits, but its own filter blocks new offers.',
-        'Marathon 保存 {app} 后立即返回，但应用还没启动：“已计划”只表示在排队，节点还没选定。启动需要合适的邀约，可邀约被刚才的过滤器挡住了。',
+        'Each program keeps a state machine for {app}: it is in one state, until a message or a timer moves it on. Of the four in “Who knows what”, only Marathon’s has begun. “scheduled” means waiting.',
+        '每个程序都为 {app} 维护一个状态机：任何时刻只处于一个状态，由消息或定时器推动。四行状态中，目前只有 Marathon 的开始了：“已计划”表示还在等待。',
       ),
       notes: both(
-        '201 means stored, not running. Ask: what has to happen before anything can run?',
-        '201 只表示已保存，不代表已运行。提问：应用要跑起来，还差哪几步？',
+        '201 means stored, not running. Read the four rows from the top, and ask which will change next.',
+        '201 只表示已保存，不代表已运行。从上到下读一遍四行状态，提问：下一个变化的是哪一行？',
       ),
     },
     {
       moment: sent('resourceOffers'),
       subjects: [lastRowOf(sent('UPDATE_FRAMEWORK')), CURRENT_ROW],
-      title: both('5 · The master offers resources again', '5 · 管理节点再次发出资源邀约'),
+      title: both('5 · The master offers again', '5 · 管理节点再次发出邀约'),
       text: both(
-        'Marathon has asked for offers again, which clears its filter. It still cannot say what it needs. The offer comes a second later, with the next allocation round.',
-        'Marathon 重新请求邀约，过滤器随之清除，但这个请求同样不带资源需求。一秒后，下一轮分配送来了邀约。',
+        'Marathon asked for offers, and one came within a second. The master still knows nothing about {app}.',
+        'Marathon 重新请求邀约，一秒内就收到了一份。管理节点仍然不知道 {app} 的存在。',
       ),
       notes: both(
-        'Asking for offers again ends both the suppression and the filter. The lesson “Saying no” is about that.',
-        '重新请求邀约时，暂停随即结束，过滤器也一并清除。“拒绝邀约”一课专门讲这个。',
+        'A decline sets a filter, and an idle Marathon suppresses offers. Asking again ends both. The lesson “Saying no” is about that.',
+        '拒绝会设置过滤器，空闲的 Marathon 还会暂停接收邀约。重新请求时，两者一并结束。“拒绝邀约”一课专门讲这个。',
       ),
     },
     {
       // The master sends itself `resume` to continue with Marathon's ACCEPT (master.cpp: _accept).
       moment: sent('resume'),
-      title: both('6 · The offer fits, so the scheduler accepts', '6 · 邀约满足要求，调度器接受'),
+      title: both('6 · Marathon accepts', '6 · Marathon 接受邀约'),
       text: both(
-        'The offer meets the app’s requirements and placement constraints. So the scheduler accepts it and describes the task, which the DC/OS documentation calls a launchTask request.',
-        '邀约满足应用的资源需求和放置约束，于是调度器接受邀约并附上任务描述，DC/OS 文档称之为 launchTask 请求。',
+        'The offer fits. One message accepts it and describes the task. Now the master has a state for {app} too.',
+        '邀约满足要求。一条消息既接受邀约，又带上任务描述。现在管理节点也有了 {app} 的状态。',
       ),
       question: prediction({
         text: both('How will the task get to the agent?', '任务怎样下发到代理节点？'),
@@ -146,10 +147,10 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: arrived('RunTaskMessage', { to: 'agent-1' }),
-      title: both('7 · The master tells the agent to launch', '7 · 管理节点通知代理节点启动任务'),
+      title: both('7 · The master tells the agent', '7 · 管理节点通知代理节点'),
       text: both(
-        'Look where the arrow starts. The scheduler never talks to the agent about a launch; only the master does. It checks that the offer is still valid and covers the task, then hands the task to the agent.',
-        '注意箭头的起点。调度器从不直接让代理节点启动任务，必须经过管理节点。管理节点确认邀约仍然有效、资源足够，才会下发任务。',
+        'It has checked that the task fits the offer. Two programs now have a state for the task, but no process exists yet.',
+        '它已确认邀约的资源足够运行这个任务。两个程序都有了任务的状态，但进程还不存在。',
       ),
       notes: both(
         'A common misconception: “the scheduler tells the agent”. Follow the arrow back: it begins at the master.',
@@ -161,8 +162,8 @@ export const TWELVE_STEPS = lesson({
       subjects: [lastRowOf(sent('RegisterExecutorMessage')), CURRENT_ROW],
       title: both('8 · The agent starts an executor', '8 · 代理节点启动执行器'),
       text: both(
-        'The task needs an executor, so the agent starts one in a container. The executor has registered and been given the task. Next it will start the actual process.',
-        '任务要靠执行器运行，所以代理节点先在容器中拉起执行器。执行器注册后拿到任务，再启动真正的进程。',
+        'The executor is the small program that runs your process and watches it. It has just been given the task.',
+        '执行器是负责运行并看护你的进程的小程序。它刚刚拿到任务。',
       ),
       question: prediction({
         text: both('Where will the executor send the task’s state?', '执行器会把任务状态发给谁？'),
@@ -181,11 +182,11 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: taskStateSeenBy('TASK_RUNNING', 'agent'),
-      subjects: [runningUpdate('execdriver:*', 'agent-1')],
-      title: both('9 · The executor reports the task’s state', '9 · 执行器上报任务状态'),
+      subjects: [runningUpdate('execdriver:*', 'agent-1'), BELIEFS],
+      title: both('9 · The executor reports', '9 · 执行器上报状态'),
       text: both(
-        'The executor sends its agent a status update for each state: first TASK_STARTING, and now TASK_RUNNING. The agent stores the update so that it survives a restart.',
-        '任务状态每变一次，执行器就向代理节点发送一条状态更新：先是 TASK_STARTING，现在是 TASK_RUNNING。代理节点先把更新落盘，这样重启也不会丢。',
+        '{app} is running, and a status update has just told agent-1. The master and Marathon have not heard yet: their state machines are out of date.',
+        '{app} 已在运行，agent-1 刚从一条状态更新中得知。管理节点和 Marathon 还不知道：它们的状态机已经过时。',
       ),
       notes: both(
         'From here on, messages travel from right to left. Ask who has to be told, and in which order.',
@@ -195,11 +196,11 @@ export const TWELVE_STEPS = lesson({
     {
       // Just before Marathon handles it. The master has no record of its own if it knew this state already.
       moment: sent('statusUpdate', { 'body.status.state': 'TASK_RUNNING' }),
-      subjects: [runningUpdate('agent-1', 'master')],
-      title: both('10 · The agent forwards it to the master', '10 · 代理节点转发给管理节点'),
+      subjects: [runningUpdate('agent-1', 'master'), BELIEFS],
+      title: both('10 · The agent tells the master', '10 · 代理节点通知管理节点'),
       text: both(
-        'The agent forwards one update at a time, and resends it until the scheduler acknowledges it. The master now knows that the task is running, but Marathon still says “starting”.',
-        '代理节点逐条转发更新，并不断重发，直到调度器确认为止。此时管理节点已知道任务在运行，Marathon 却仍显示“启动中”。',
+        'The master’s state machine moves to “running”. Only Marathon’s is still out of date.',
+        '管理节点的状态机进入“运行中”。只剩 Marathon 的还是过时的。',
       ),
       notes: both(
         'The master can know even earlier: the agent attaches the task’s “latest state” to each update. The lesson “Two acknowledgements” drops an update on purpose.',
@@ -208,11 +209,11 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: sent('ACKNOWLEDGE'),
-      subjects: [runningUpdate('master', 'driver:marathon')],
-      title: both('11 · The master forwards it to the scheduler', '11 · 管理节点转发给调度器'),
+      subjects: [runningUpdate('master', 'driver:marathon'), BELIEFS],
+      title: both('11 · The master tells Marathon', '11 · 管理节点通知 Marathon'),
       text: both(
-        'The master passes the update on to the framework that owns the task. The scheduler stores the new state and acknowledges it. The lesson “Two acknowledgements” shows how.',
-        '管理节点把更新转发给任务所属的框架。调度器保存新状态后回复确认，确认的过程见“两次确认”一课。',
+        'All four state machines agree at last, but only because the messages arrived. A later lesson cuts them off.',
+        '四个状态机终于一致了，但这全靠消息顺利送达。后面有一课会切断这些消息。',
       ),
       notes: both(
         'The master only forwards; it decides nothing here. The acknowledgement takes the same path back.',
@@ -222,10 +223,10 @@ export const TWELVE_STEPS = lesson({
     {
       moment: arrived('status_update_event'),
       subjects: [lastRowOf(arrived('status_update_event', { from: 'marathon', to: 'client*' }))],
-      title: both('12 · The scheduler tells you', '12 · 调度器通知你'),
+      title: both('12 · Marathon tells you', '12 · Marathon 通知你'),
       text: both(
-        'You see the state through the scheduler: in its UI, by polling, or as an event. This event tells you that {app} is running. Steps 9 to 12 repeat for every later state.',
-        '你可以通过界面、轮询或订阅事件从调度器获取状态。这个事件表示 {app} 已在运行。之后状态每变一次，都会重复第 9 到 12 步。',
+        'You are the last to know. Steps 9 to 12 repeat for every later state of {app}.',
+        '你是最后一个知道的。之后 {app} 的状态每变一次，都会重复第 9 到 12 步。',
       ),
       notes: both(
         'The client is last to know. Compare the time with that of step 9.',
@@ -235,37 +236,33 @@ export const TWELVE_STEPS = lesson({
     {
       moment: taskStateSeenBy('TASK_RUNNING', 'client'),
       subjects: [CURRENT_ROW, highlight('agent', 'agent-1')],
-      title: both('Your app is running', '你的应用已在运行'),
+      title: both('A dashboard shows a belief', '仪表盘上只是 Marathon 的看法'),
       text: both(
-        '{app} is running on {agent}, and you are the last to know.',
-        '{app} 已在 {agent} 上运行，你是最后一个知道的。',
+        '{app} is running on {agent}. But whatever a dashboard shows is Marathon’s belief, not the process itself.',
+        '{app} 已在 {agent} 上运行。但仪表盘显示的只是 Marathon 所知的状态，而不是进程本身。',
       ),
       question: prediction({
         text: both(
-          'You submit a second app that needs the agent’s whole CPU. What happens to it?',
-          '再提交一个要占满整个 CPU 的应用，会怎样？',
+          'You drain agent-1, which kills its task. The agent’s status update is lost. What happens?',
+          '你排空 agent-1，它上面的任务被终止。代理节点的状态更新却丢了。会怎样？',
         ),
         answers: [
-          both('Marathon answers with an error', 'Marathon 直接报错'),
-          both('It waits for a free CPU', '一直等 CPU 空出来'),
-          both('It evicts the first app', '挤掉第一个应用'),
+          both('Marathon never finds out', 'Marathon 永远不会知道'),
+          both('The agent sends it again', '代理节点会重新发送它'),
+          both('The master asks for it', '管理节点会来索要'),
         ],
         correct: 1,
         experiment: {
           actions: [
-            {
-              do: 'submitApp',
-              framework: 'marathon',
-              app: { id: '/another', cmd: 'sleep infinity', cpus: 1, mem: 64 },
-            },
+            { do: 'loseNext', from: 'agent-1', to: 'master', name: 'StatusUpdateMessage' },
+            { do: 'drainAgent', agent: 'agent-1' },
           ],
-          // Early, because the learner's own app may exit and free the CPU.
-          moment: { afterMs: 1500 },
-          subjects: [CURRENT_ROW, highlight('app', '/another'), highlight('agent', 'agent-1')],
+          moment: taskStateSeenBy('TASK_KILLED', 'scheduler'),
+          subjects: [lastRowOf({ type: 'lost', where: { name: 'StatusUpdateMessage' } }), CURRENT_ROW],
         },
         explanation: both(
-          'Marathon stores it, but no offer has a whole CPU. Mesos never stops a running task to free resources.',
-          'Marathon 保存了应用，但每份邀约都不足 1 个 CPU。Mesos 不会为了腾地方而终止运行中的任务。',
+          'The agent repeats an update until Marathon acknowledges it. Until then, a dashboard still says “running”.',
+          '代理节点会不断重发更新，直到 Marathon 确认。在那之前，仪表盘仍显示“运行中”。',
         ),
       }),
       notes: both(
@@ -276,16 +273,16 @@ export const TWELVE_STEPS = lesson({
   ],
   takeaways: [
     both(
-      'The master offers resources. A scheduler accepts or declines them.',
-      '管理节点发出资源邀约，调度器接受或拒绝。',
-    ),
-    both(
-      'A launch goes from the scheduler through the master and agent to an executor. Status updates take the same path back.',
-      '启动请求从调度器经管理节点、代理节点到达执行器，状态沿原路返回。',
+      'A launch goes from Marathon through the master and an agent to an executor. Its status takes the same way back.',
+      '启动请求从 Marathon 经管理节点、代理节点到达执行器，状态沿原路返回。',
     ),
     both(
       'Submitting an app only stores it. It runs once an offer fits.',
       '提交只是保存了应用，有合适的邀约它才会运行。',
+    ),
+    both(
+      'Each program has its own state machine for a task. A dashboard shows Marathon’s, not the process.',
+      '每个程序都有自己的任务状态机。仪表盘显示的是 Marathon 的那个，而不是进程本身。',
     ),
   ],
   next: { setting: 'cpus' },
@@ -325,7 +322,13 @@ export const TWELVE_STEPS = lesson({
 
 /** By part number: what differs if the app is submitted right after the first decline. */
 const EARLY_SUBMIT_PARTS: Readonly<Record<number, Part>> = {
-  4: { moment: filterInstalled('marathon') },
+  4: {
+    moment: filterInstalled('marathon'),
+    text: both(
+      'It has nothing to run. The decline sets a filter, which keeps these resources from being offered to it again.',
+      '它没有要运行的任务。拒绝时会设置过滤器，这些资源暂时不会再发给它。',
+    ),
+  },
   5: { moment: arrived('201') },
   6: {
     subjects: [lastRowOf(sent('REVIVE')), CURRENT_ROW],

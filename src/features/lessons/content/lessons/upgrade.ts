@@ -98,8 +98,8 @@ export const UPGRADE = lesson({
       progress: both('The new instances warm up', '新实例正在预热'),
       title: both('Only now do the old ones stop', '旧实例现在才停止'),
       text: both(
-        'Marathon killed one old instance for each healthy new one. DC/OS gives a container 20 seconds to shut down, and plain Mesos 5.',
-        '每有一个新实例变得健康，Marathon 就终止一个旧实例。DC/OS 给容器 20 秒退出，原生 Mesos 给 5 秒。',
+        'Marathon killed one old instance for each healthy new one. DC/OS gives a Docker container 20 seconds to shut down, and plain Mesos 5.',
+        '每有一个新实例变得健康，Marathon 就终止一个旧实例。DC/OS 给 Docker 容器 20 秒退出，原生 Mesos 给 5 秒。',
       ),
       question: prediction({
         text: both('shop:june crashes as it starts. What happens?', 'shop:june 一启动就崩溃。部署它会怎样？'),
@@ -122,8 +122,8 @@ export const UPGRADE = lesson({
       progress: both('shop:june keeps crashing', 'shop:june 不断崩溃'),
       title: both('Marathon never gives up', 'Marathon 从不放弃'),
       text: both(
-        'No new instance became healthy, so the old ones keep serving. After each crash, Marathon declines offers for longer: “launch delayed”. Rolling back is your job.',
-        '没有新实例变得健康，所以旧实例继续提供服务。每崩溃一次，Marathon 拒绝邀约的时间就更长：“启动被推迟”。回滚要由你来做。',
+        'No new instance became healthy, so the old ones keep serving. After each crash, Marathon waits longer before the next launch: “launch delayed”. Rolling back is your job.',
+        '没有新实例变得健康，所以旧实例继续提供服务。每崩溃一次，Marathon 下次启动前就等得更久：“启动被推迟”。回滚要由你来做。',
       ),
       button: both('Roll back', '回滚'),
       notes: both(
@@ -179,8 +179,8 @@ export const UPGRADE = lesson({
       subject: MARATHON,
       title: both('Let an old instance stop first', '让一个旧实例先停止'),
       text: both(
-        'The clock is back to before that stuck upgrade. minimumHealthCapacity is the fraction of instances that must stay healthy, by default 1.',
-        '时间已回到那次卡住的升级之前。minimumHealthCapacity 是必须保持健康的实例比例，默认值为 1。',
+        'Suppose that you have not deployed shop:july yet. minimumHealthCapacity is the fraction of instances that must stay healthy, by default 1.',
+        '假设你还没有部署 shop:july。minimumHealthCapacity 是必须保持健康的实例比例，默认值为 1。',
       ),
       task: {
         text: both(
@@ -238,7 +238,7 @@ export const UPGRADE = lesson({
       '工作中：集群已满时，如果应用至少有两个实例，把 minimumHealthCapacity 设为 0.5。',
     ),
   ],
-  next: { setting: 'minimumHealthCapacity', part: 3 },
+  next: { setting: 'minimumHealthCapacity' },
   review: [
     {
       text: both('By default, when does Marathon stop an old instance?', '默认情况下，Marathon 什么时候停止旧实例？'),

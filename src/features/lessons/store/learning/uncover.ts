@@ -9,5 +9,6 @@ import { openDockTab } from '#store/session/dock.ts'
 export function uncoverWhatIsPointedAt({ intents, highlight }: App, next: HasSubjects | undefined): void {
   intents.select(null)
   highlight.clear()
-  if (hasSubjectKind(next, 'agent', 'task', 'share') && !hasSubjectKind(next, 'chart', 'machines')) openDockTab(null)
+  if (hasSubjectKind(next, 'agent', 'task', 'share', 'beliefs') && !hasSubjectKind(next, 'chart', 'machines'))
+    openDockTab(null)
 }

@@ -24,7 +24,18 @@ import type { EditorWords } from './useEditor.ts'
 /** Limit for each kind of subject. In a larger cluster, the author picks the others by clicking them. */
 const MAX_OPTIONS = 60
 
-export const LISTED_KINDS = ['row', 'app', 'agent', 'task', 'share', 'track', 'bar', 'machines', 'chart'] as const
+export const LISTED_KINDS = [
+  'row',
+  'app',
+  'agent',
+  'task',
+  'share',
+  'track',
+  'bar',
+  'beliefs',
+  'machines',
+  'chart',
+] as const
 
 export interface SubjectOption {
   readonly subject: Subject
@@ -48,7 +59,10 @@ export function subjectOptions(
 ): SubjectOption[] {
   const { trace, scenario, ordinal } = moment
   const agents = agentViews(moment).slice(0, MAX_OPTIONS)
-  const optionsFor = (kind: 'app' | 'agent' | 'share' | 'track' | 'bar', things: readonly { readonly id: string }[]) =>
+  const optionsFor = (
+    kind: 'app' | 'agent' | 'share' | 'track' | 'bar' | 'beliefs',
+    things: readonly { readonly id: string }[],
+  ) =>
     things.slice(0, MAX_OPTIONS).map(({ id }) => ({ subject: { kind, id }, label: defaultLabel(words, { kind, id }) }))
   const tasks = agents.flatMap((agent) =>
     tasksOn(moment, agent).map(({ id }): SubjectOption => {
@@ -72,6 +86,7 @@ export function subjectOptions(
     ...optionsFor('share', competingFrameworks),
     ...optionsFor('track', tracks),
     ...optionsFor('bar', bars.slice(-MAX_OPTIONS)),
+    ...optionsFor('beliefs', apps),
     { subject: { kind: 'machines', id: '*' }, label: words.t('subject.machines') },
     ...chartOptions(words, moment),
   ]
@@ -138,6 +153,7 @@ function defaultLabel(words: EditorWords, subject: Subject): string {
   if (kind === 'track')
     return id === 'shares' || id === 'actions' ? t(`subject.${id}`) : t('subject.track', { name: id })
   if (kind === 'bar') return t('subject.bar', { name: shortTaskId(id) })
+  if (kind === 'beliefs') return t('subject.beliefs', { name: id })
   if (kind === 'app' || kind === 'agent') return id
   if (kind === 'task') return shortTaskId(id)
   if (kind === 'share') return t('subject.share', { name: frameworkName(id) })

@@ -1,5 +1,6 @@
-/** Shows the DRF order or cluster inside a lesson's card, if the lesson needs it and the layout hides it. */
+/** Shows the DRF order, the cluster or "Who knows what" inside a lesson's card, if the lesson needs it and the layout hides it. */
 import { hasSubjectKind, type Subject } from '#model/lesson/document.ts'
+import { showsFlow } from '#store/session/flow.ts'
 import type { ReactNode } from 'react'
 import { ClusterStrip } from '#ui/shell/views.ts'
 import { useOpenPanels, useSession } from '#ui/widgets/context.ts'
@@ -8,6 +9,14 @@ import { useScreenSize } from '#ui/widgets/media.ts'
 import styles from './lesson.module.css'
 
 const QuotedShares = lazily(async () => (await import('#ui/panels/inspect/drf/FairShares.tsx')).QuotedShares)
+const BriefStrips = lazily(async () => (await import('#ui/panels/inspect/machine/Strips.tsx')).BriefStrips)
+
+/** Whether the right column can show "Who knows what". */
+export function useHasBeliefsInColumn(): boolean {
+  const isDesktop = useScreenSize() === 'desktop'
+  const isPresenting = useOpenPanels(({ presenting }) => presenting)
+  return useSession((session) => !session.embed && !showsFlow(session)) && isDesktop && !isPresenting
+}
 
 interface SubjectPanelsProps {
   /** What the lesson highlights now. */
@@ -19,6 +28,8 @@ export function SubjectPanels({ subjects }: SubjectPanelsProps): ReactNode {
   const isEmbedded = useSession((session) => session.embed)
   const presenting = useOpenPanels((panels) => panels.presenting)
   const isSheetOpen = useOpenPanels(({ sheet }) => sheet.size !== 'closed') && !isDesktop
+  const isFlow = useSession(showsFlow) // It has the hosts and the shares in its boxes.
+  const hasBeliefsInColumn = useHasBeliefsInColumn()
   if (isSheetOpen) return null // A small screen's sheet of panels.
   const needs = (...kinds: Subject['kind'][]): boolean => hasSubjectKind({ subjects }, ...kinds)
   // The right column has the DRF order and the cluster, unless a state chart takes their place.
@@ -26,8 +37,9 @@ export function SubjectPanels({ subjects }: SubjectPanelsProps): ReactNode {
   // Small screens and presentations have the cluster above the diagram.
   const showsCluster = showsDrfOrder || !isDesktop || presenting
   const panels = {
-    share: needs('share') && !showsDrfOrder && <QuotedShares isBrief />,
-    agent: needs('agent', 'task') && !showsCluster && <ClusterStrip />,
+    share: needs('share') && !isFlow && !showsDrfOrder && <QuotedShares isBrief />,
+    agent: needs('agent', 'task') && !isFlow && !showsCluster && <ClusterStrip />,
+    beliefs: needs('beliefs') && !hasBeliefsInColumn && <BriefStrips />,
   }
   return Object.entries(panels).map(([kind, panel]) =>
     panel ? (

@@ -15,6 +15,7 @@ export function stateSelector(state: string | undefined): string {
 /** Selects a subject in the tracks' heads, the cluster or the order of offers; null for other subjects. */
 export function panelSelector(subject: Subject): string | null {
   const { kind } = subject
+  if (kind === 'beliefs') return '[data-strips]'
   if (kind === 'app') return `${attributeSelector('app', subject.id)}, ${attributeSelector('framework', subject.id)}`
   return kind === 'agent' || kind === 'task' || kind === 'share' ? attributeSelector(kind, subject.id) : null
 }

@@ -5,6 +5,7 @@ import { showsFlow } from '#store/session/flow.ts'
 import { useApp, useOpenPanels, useSession, useWords } from '#ui/widgets/context.ts'
 import { useEffect, useLayoutEffect, useMemo } from 'react'
 import { markSubjects } from './markSubject.ts'
+import { useHasBeliefsInColumn } from './SubjectPanel.tsx'
 import type { TaskRoute } from './taskRoute.ts'
 import { usePlayedAnswer } from './useLesson.ts'
 
@@ -21,6 +22,7 @@ export function useShowSubjectPanels(
   const { panels } = useApp()
   const isPresenting = useOpenPanels(({ presenting }) => presenting)
   const isFlow = useSession(showsFlow)
+  const opensBeliefs = useHasBeliefsInColumn() && hasSubjectKind({ subjects }, 'beliefs')
   const keepsWholePage = goal !== undefined && !isPresenting
   useLayoutEffect(() => {
     const has = (...kinds: Subject['kind'][]): boolean => hasSubjectKind({ subjects }, ...kinds)
@@ -28,7 +30,7 @@ export function useShowSubjectPanels(
     const hasSharesTrack = subjects.some((subject) => subject.kind === 'track' && subject.id === 'shares')
     const used = {
       order: has('share') || (isPresenting && hasSharesTrack),
-      cluster: has('agent', 'task') || taskPanel === 'cluster',
+      cluster: has('agent', 'task') || opensBeliefs || taskPanel === 'cluster',
       timeline: has('track', 'bar', 'app') || taskPanel === 'timeline',
       isTaskInCluster: taskPanel === 'cluster',
     }
@@ -43,10 +45,11 @@ export function useShowSubjectPanels(
     // The lab opens on the shares wherever frameworks compete, which would distract from a lesson on something else.
     const mayShowShares = keepsWholePage || lesson.parts.some((part) => hasSubjectKind(part, 'share'))
     const { columnTab } = panels.getState()
-    const tab = used.order || taskPanel === 'shares' ? 'shares' : mayShowShares || columnTab ? null : 'machines'
+    const opensMachines = opensBeliefs || (!mayShowShares && !columnTab)
+    const tab = used.order || taskPanel === 'shares' ? 'shares' : opensMachines ? 'machines' : null
     if (tab) panels.setState({ columnTab: tab })
     return () => panels.setState((now) => ({ lessonPanels: null, ...(now.columnTab === tab && { columnTab }) }))
-  }, [panels, lesson, isPresenting, isFlow, goal, keepsWholePage, subjects, taskPanel])
+  }, [panels, lesson, isPresenting, isFlow, goal, keepsWholePage, opensBeliefs, subjects, taskPanel])
 }
 
 /** Marks the subjects of the part, or of the chosen answer's outcome, while the run stands there. Returns them. */
