@@ -39,7 +39,7 @@ test('forced colours keep the label of the main button, and leave an unused shar
   await page.emulateMedia({ forcedColors: 'active' })
   const opening = new Opening(page)
   await opening.open()
-  await expect(opening.link('follow')).toHaveCSS('forced-color-adjust', 'none')
+  await expect(opening.link('watch')).toHaveCSS('forced-color-adjust', 'none')
   await mesoscope.open('', '?lesson=who-is-next')
   await page.keyboard.press('PageDown')
   await expect(page.locator('[data-winner] [class*=bar]').first()).toHaveCSS('background-color', 'rgb(255, 255, 255)')

@@ -15,7 +15,7 @@ for (const lang of ['en', 'zh'] as const) {
         : { locale: 'en-US', colorScheme: 'light' },
     )
 
-    test('has all three buttons in view, with the demo as the second', async ({ page }) => {
+    test('has all three buttons in view, with the demo as the first and only main one', async ({ page }) => {
       const opening = new Opening(page, lang)
       await opening.open()
       for (const size of [LAPTOP, PHONE]) {
@@ -27,7 +27,8 @@ for (const lang of ['en', 'zh'] as const) {
           expect(await button.evaluate((link) => link.scrollWidth <= link.clientWidth)).toBe(true)
         }
       }
-      await expect(page.locator('.go a').nth(1)).toHaveAccessibleName(opening.word('watch'))
+      await expect(page.locator('.go a:first-child.main')).toHaveAccessibleName(opening.word('watch'))
+      await expect(page.locator('[data-course] > :is(a, button):visible')).toHaveCount(0)
     })
 
     test(`shows one question, and leads through the launch to its end with the Next button @smoke${lang === 'en' ? ' @everywhere' : ''}`, async ({

@@ -44,6 +44,19 @@ test('the opening page continues the course with its answers, and a reload keeps
   await expect(shown.region.getByRole('heading', { name: 'The 12 steps' })).toBeVisible()
 })
 
+test('the opening page copies the result of a finished course', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  const lessons = Object.fromEntries(COURSE.map((id) => [id, { reached: 1, done: true }]))
+  const stored = JSON.stringify({ version: 1, lessons })
+  await page.addInitScript((text) => localStorage.setItem('mesoscope.learning', text), stored)
+  const opening = new Opening(page)
+  await opening.open()
+  await expect(opening.link('course.continue')).toHaveCount(0)
+  await opening.button('course.copy').click()
+  await expect(opening.button('course.copied')).toBeVisible()
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^My result[^]*: solved$/)
+})
+
 test('a headline stays in place when its text arrives', async ({ mesoscope, page }) => {
   const shown = new LessonPage(mesoscope, DEMO)
   await page.goto('/?lesson=demo')

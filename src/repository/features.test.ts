@@ -19,6 +19,7 @@ const IMPORTERS = {
     'ui/shell/lazyComponents.tsx',
     'ui/story/labLinks.ts',
     'ui/story/opening/cards.ts',
+    'ui/story/opening/course.ts',
     'ui/story/opening/courseHtml.ts',
     'worker/questions.ts',
   ],

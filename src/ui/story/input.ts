@@ -5,7 +5,7 @@
  */
 import { LANGUAGES, nextLang } from '#content/locales/languages.ts'
 import type { LabHandover } from '#store/session/handover.ts'
-import { copyText } from '#store/session/clipboard.ts'
+import { copyPendingText, copyText } from '#store/session/clipboard.ts'
 import { savePendingDrop } from '#store/links/pendingFiles.ts'
 import { isStoryAddress, parseStoryAddress } from '#store/links/storyAddress.ts'
 import { writeStoryAddress } from '#store/links/storyHistory.ts'
@@ -13,7 +13,7 @@ import { embeddedLink, HAS_SHAREABLE_ADDRESS } from '#store/standalone.ts'
 import { hasSingleKeys, saveSetting, toggleTheme } from './settings.ts'
 import { focusMainContent } from '../widgets/focusRecovery.ts'
 import { LAB_LINKS, NOW_YOU_DECIDE, WAITING_APP } from './labLinks.ts'
-import { lessonOfLink, nextOfCourse } from './opening/course.ts'
+import { courseResult, lessonOfLink, nextOfCourse } from './opening/course.ts'
 import { scrollToGallery, writeCards } from './opening/gallery.ts'
 import type { StoryEvent, StoryState } from './player.ts'
 import type { StoryPage } from './storyPage.ts'
@@ -71,6 +71,13 @@ async function share(button: HTMLElement, story: StoryPage, openLab: OpenLab): P
   setTimeout(() => (button.textContent = story.words.say('share')), COPIED_LABEL_MS)
 }
 
+/** If the clipboard is not available, Learn opens instead, which has the same button. */
+async function copyCourseResult(button: HTMLElement, story: StoryPage, openLab: OpenLab): Promise<void> {
+  if (!(await copyPendingText(courseResult()))) return void openLab(OPEN_LESSON_LIST)
+  button.textContent = story.words.say('course.copied')
+  setTimeout(() => (button.textContent = story.words.say('course.copy')), COPIED_LABEL_MS)
+}
+
 /** The click handlers, by the `data-do` attribute of their buttons. */
 function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<string, (button: HTMLElement) => void>> {
   const dispatching = (event: StoryEvent) => () => dispatch(story, event)
@@ -92,6 +99,7 @@ function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<str
       builtInId === 'first-app' ? dispatch(story, { do: 'next' }) : openLab({ builtInId }),
     lesson: (link) => openLab(lessonOfLink(link)),
     course: () => openLab(nextOfCourse(story.host) ?? OPEN_LESSON_LIST),
+    courseResult: (button) => void copyCourseResult(button, story, openLab),
     waiting: () => openLab(WAITING_APP),
     lab: () => openLab(story.state.phase === 'told' ? story.currentHandover() : OPEN_PLAYGROUND),
     submit: () => openLab(OPEN_APP_FORM),

@@ -9,6 +9,8 @@ import { storyWords } from '../storyWords.ts'
 
 const stepsOf = (host: HTMLElement) => [...host.querySelectorAll<HTMLElement>('[data-course] li')]
 
+const storedProgress = (): string => tryStorage(() => localStorage.getItem(PROGRESS_ENTRY.key)) ?? ''
+
 function storedState(stored: unknown, step: HTMLElement): ProgressState {
   const record = asObject(memberAt(stored, ['lessons', find(step, 'a').dataset['lesson'] ?? '']))
   const progress = record && { reached: Number(record['reached']), done: record['done'] === true }
@@ -16,7 +18,7 @@ function storedState(stored: unknown, step: HTMLElement): ProgressState {
 }
 
 export function showCourseProgress(host: HTMLElement): void {
-  const stored = parseOrUndefined(tryStorage(() => localStorage.getItem(PROGRESS_ENTRY.key)) ?? '')
+  const stored = parseOrUndefined(storedProgress())
   const steps = stepsOf(host)
   const states = steps.map((step) => storedState(stored, step))
   if (states.every((state) => state === 'new')) return
@@ -31,8 +33,15 @@ export function showCourseProgress(host: HTMLElement): void {
   const done = states.filter(isFinished).length
   find(host, '[data-course] p').textContent = say('course.progress', { done, total: steps.length })
   const button = find(host, '[data-course] [data-do="course"]')
-  button.textContent = say(next ? 'course.continue' : 'course.more')
-  button.setAttribute('href', next?.querySelector('a')?.getAttribute('href') ?? '#/story/learn')
+  button.hidden = !next
+  if (next) button.setAttribute('href', find(next, 'a').getAttribute('href') ?? '')
+  find(host, '[data-course] [data-do="courseResult"]').hidden = next !== undefined
+}
+
+/** The text of Copy my result. The lessons and their texts are loaded only for it. */
+export async function courseResult(): Promise<string> {
+  const { storedCourseResult } = await import('#features/lessons/store/learning/storedCourseResult.ts')
+  return storedCourseResult(storedProgress(), currentLang())
 }
 
 /** For a link with `data-lesson`. In the course's row, a lesson that the learner has begun continues. */

@@ -19,6 +19,7 @@ export function courseHtml(words: Words, course: readonly Lesson[]): string {
   return [
     `<div><h2>${t('course')}</h2><p>${about}</p></div>`,
     `<ol>${steps.join('')}</ol>`,
-    `<a class="button" href="?lesson=${course[0]?.id}" data-do="course">${t('course.start')}</a>`,
+    `<a class="button" data-do="course" hidden>${t('course.continue')}</a>`,
+    `<button type="button" class="quiet" data-do="courseResult" aria-live="polite" hidden>${t('course.copy')}</button>`,
   ].join('')
 }
