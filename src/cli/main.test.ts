@@ -96,9 +96,9 @@ describe('run', () => {
   })
 
   it('opens a link that `link` created', async () => {
-    await shell.run('link', shell.file('small.json', SMALL))
+    await shell.run('link', shell.file('small.json', SMALL), '--title', 'Tuesday')
     const link = shell.out.trim()
-    expect(link).toMatch(/^#/)
+    expect(link).toMatch(/^#.*name=VHVlc2RheQ&/)
     shell.out = ''
     await shell.run('run', link, '--format', 'jsonl')
     const linked = shell.out
@@ -142,6 +142,7 @@ describe('bad input', () => {
     [['fly'], /fly: there is no such command/],
     [['bench', 'allocator'], /bench: an installed package has no benchmarks/],
     [['link', 'first-app', '--redact', '--no-redact'], /--no-redact: it cannot be used with --redact/],
+    [['link', 'first-app', '--title', 'x'.repeat(141)], /--title: expected 1 to 140 characters, not 141/],
     [['link', 'first-app', '--at', '999999'], /--at: the run has only \d+ records/],
     [['sweep', 'first-app', '--seeds', '1..3', '--find', 'count('], /--find: at \d+/],
     [['explain', 'first-app'], /--app/],

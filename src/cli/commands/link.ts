@@ -1,7 +1,8 @@
 /** `link`: prints the URL fragment of a scenario, optionally at a given trace record, or saves it as a web page. */
 import { encodeLink } from '#model/link/encode.ts'
+import { MAX_INTRO_LENGTH, withIntro } from '#model/link/intro.ts'
 import { positionOf } from '#model/link/moment.ts'
-import type { LinkParts, LinkPosition } from '#model/link/types.ts'
+import type { LinkIntro, LinkParts, LinkPosition } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withDefaultEnd } from '#model/scenario/edit.ts'
 import { simulate } from '#sim/simulate.ts'
@@ -21,13 +22,23 @@ function position(document: ScenarioDocument, ordinal: number): LinkPosition {
   return positionOf(trace, ordinal)
 }
 
-async function printLink(parts: LinkParts): Promise<void> {
+function introOption(args: Args): LinkIntro {
+  const title = args.options.get('title')
+  if (title === undefined) return {}
+  const { length } = [...title.trim()]
+  if (length === 0 || length > MAX_INTRO_LENGTH)
+    throw new CliError(`--title: expected 1 to ${MAX_INTRO_LENGTH} characters, not ${length}`)
+  return { title }
+}
+
+async function printLink(parts: LinkParts, intro: LinkIntro): Promise<void> {
   const link = await encodeLink(parts, deflate)
   if (!link.ok) throw new CliError(`link: ${link.error.message} with --html FILE`)
-  await print(`${link.value}\n`)
+  await print(`${withIntro(link.value, intro)}\n`)
 }
 
 async function link(args: Args, context: CliContext): Promise<number> {
+  const intro = introOption(args)
   const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO', context), context)
   // Unlike the CLI, the page has no default end, so late actions need no warning.
   printWarnings({ ...given.document, untilMs: given.document.untilMs ?? Infinity }, parseScenarioOrFail(given.document))
@@ -35,7 +46,7 @@ async function link(args: Args, context: CliContext): Promise<number> {
   const document = documentToShare(given.document, args)
   const parts: LinkParts = { document, base: given.base, position: at === null ? null : position(document, at) }
   const file = args.options.get('html')
-  await (file === undefined ? printLink(parts) : writeWebPage(file, parts, context))
+  await (file === undefined ? printLink(parts, intro) : writeWebPage(file, parts, intro, context))
   return 0
 }
 
@@ -44,6 +55,10 @@ export const LINK: Command = {
   values: 'SCENARIO',
   options: {
     at: { value: 'N', about: 'ordinal of the record at which the page opens' },
+    title: {
+      value: 'TEXT',
+      about: `title of the run, at most ${MAX_INTRO_LENGTH} characters; the link then opens a page to read`,
+    },
     ...LINK_REDACTION,
     html: { value: 'FILE', about: 'write a web page instead: one file that opens without a server' },
   },
