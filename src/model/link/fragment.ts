@@ -37,7 +37,7 @@ const FREE_TEXT = /^(?:m|title|note|ask)=/
 const WIDE_PUNCTUATION = /[\u2010-\u2027\u3000-\u303f\uff01-\uff65]|%E2%80%[9A]|%E3%80|%EF%B[CD]/i
 /** The parts of a link that are always ASCII. The others can contain a user's names. */
 const ASCII_PART =
-  /^(?:\/?[sd]\/.|(?:[vxctrklph]|name|say|was|kept|seed|at|after|to|depth|lang|view|ts|follow|lesson)=.|panel=[am]|sel=(?:ev|ch|lost):)/
+  /^(?:\/?[sd]\/.|(?:[vxctrklph]|name|say|was|kept|seed|at|after|to|depth|lang|view|ts|lesson)=.|follow=(?:all|one)|panel=[am]|sel=(?:ev|ch|lost):)/
 /** Plain, or as a browser escapes it. */
 const NON_ASCII = /\P{ASCII}|%[89A-Fa-f]/u
 const FINAL_PUNCTUATION = /(?<![.,:;!?*~'")\]>])[.,:;!?*~'")\]>]+$/

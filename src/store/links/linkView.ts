@@ -6,7 +6,14 @@
  *
  * The `Session` is the page's state, and markers are the user's bookmarks in the run.
  */
-import { DEFAULT_VIEW, nameOfView, type ViewName, viewNamed, type ViewOptions } from '#facts/settings/view.ts'
+import {
+  DEFAULT_VIEW,
+  type Follow,
+  nameOfView,
+  type ViewName,
+  viewNamed,
+  type ViewOptions,
+} from '#facts/settings/view.ts'
 import type { LinkView, DecodedLink } from '#model/link/types.ts'
 import { markersOf, markersText } from '../session/markers.ts'
 import { openBoxText, shownBox } from '../session/openBox.ts'
@@ -60,11 +67,29 @@ export function parseSelection(text: string | undefined): Selection | null {
   }
 }
 
+/** `instance:ID`, `app:FRAMEWORK:ID` or `app:FRAMEWORK`, if the user has chosen it. An id with a URL is redacted. */
+function chosenFollowText(follow: Follow | null | undefined): string | undefined {
+  if (!follow || follow.kind === 'all') return undefined
+  if (follow.kind === 'instance' && follow.chapter !== undefined) return undefined
+  const parts = follow.kind === 'instance' ? [follow.id] : [follow.owner.framework, follow.owner.app]
+  const text = [follow.kind, ...parts].filter((part) => part !== null).join(':')
+  return text.includes('://') ? undefined : text
+}
+
+function parseFollow(text = ''): Follow | null {
+  if (text === 'all') return { kind: 'all' }
+  const [, id] = /^instance:(.+)$/.exec(text) ?? []
+  if (id !== undefined) return { kind: 'instance', id }
+  const [, framework, app = null] = /^app:([^:]+)(?::(.+))?$/.exec(text) ?? []
+  return framework === undefined ? null : { kind: 'app', owner: { framework, app } }
+}
+
 /** To keep links short, omits the values that a link implies anyway. */
 export function linkViewOf(session: Session): LinkView {
   const { figure, depth, follow, followsOne, hidden } = session.view
   const selection = selectionText(session.selection)
   const markers = markersText(markersOf(session))
+  const chosenFollow = figure === 'sequence' ? chosenFollowText(follow) : undefined
   const panel = panelText()
   const box = shownBox(session)
   const hasChosenLanguage = session.settings.lang !== null
@@ -78,6 +103,7 @@ export function linkViewOf(session: Session): LinkView {
     ...(!isFigureImplied && { view: nameOfView(session.view) }),
     ...(follow?.kind === 'all' && !showsAllByDefault && { follow: 'all' }),
     ...(figure === 'sequence' && showsAllByDefault && followsOne && follow?.kind !== 'all' && { follow: 'one' }),
+    ...(chosenFollow && { follow: chosenFollow }),
     ...(selection !== undefined && { selection }),
     ...(panel !== undefined && { panel }),
     ...(box && { open: openBoxText(box) }),
@@ -95,9 +121,10 @@ function impliesSequence({ view, position, compared, briefing }: DecodedLink): b
   return parts.some((part) => part !== undefined && part !== null)
 }
 
-/** A link says only whether to follow `all` or `one`. Which instance that is, is derived from its position. */
-export function followFromLink({ follow }: LinkView): Pick<ViewOptions, 'follow' | 'followsOne'> {
-  return { follow: follow === 'all' ? { kind: 'all' } : null, followsOne: follow === 'one' }
+/** With `one`, the instance is derived from the link's position. */
+export function followFromLink(view: LinkView): Pick<ViewOptions, 'follow' | 'followsOne'> {
+  const follow = parseFollow(view.follow)
+  return { follow, followsOne: view.follow === 'one' || (follow !== null && follow.kind !== 'all') }
 }
 
 /** The view of a link, completed with defaults; invalid values are ignored. */

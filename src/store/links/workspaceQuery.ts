@@ -37,8 +37,9 @@ export interface WorkspaceQuery {
 export function workspaceAddressOf(session: Session): string {
   const { document } = currentBranch(session)
   const position = cursorPosition(session)
-  // Hidden lanes, markers, a selected or open component, a row's or chart's id and What if's subject can be names.
+  // Hidden lanes, markers, a followed, selected or open thing, a row's or chart's id and What if's subject can be names.
   const { hidden: _hidden, markers: _markers, open: _open, selection, panel, ...publicOptions } = linkViewOf(session)
+  const publicFollow = publicOptions.follow?.includes(':') ? { follow: 'one' } : {}
   const publicPanel = panel ? { panel: panel.replace(/^chart:.*/s, 'machines') } : {}
   const publicSelection =
     selection && !selection.startsWith('of:')
@@ -50,7 +51,13 @@ export function workspaceAddressOf(session: Session): string {
     // A live cluster runs in real time, and its document grows every second, so a hash would soon be stale.
     ...(!isLive(session) && { doc: documentHash(document).toString(36) }),
     ...(position && positionParams(position)),
-    ...viewParams({ ...publicOptions, ...publicSelection, ...publicPanel, view: nameOfView(session.view) }),
+    ...viewParams({
+      ...publicOptions,
+      ...publicFollow,
+      ...publicSelection,
+      ...publicPanel,
+      view: nameOfView(session.view),
+    }),
     ...(compared && { with: compared.id }),
   })
   return `${workspaceFragment(session.workspace)}?${query}`
