@@ -34,7 +34,7 @@ test('Back closes What if, a dialog and a presentation before it undoes an actio
   await page.goto('about:blank')
   await page.goto('/')
   await mesoscope.ready()
-  await page.getByRole('button', { name: 'Continue your latest run' }).click()
+  await page.getByRole('navigation', { name: 'Your recent runs' }).getByRole('link').first().click()
   await mesoscope.drawn()
   await expect.poll(() => actionsIn(page)).toEqual(actions)
   await expect(mesoscope.button('notice.latestRun.open')).toHaveCount(0)

@@ -94,6 +94,7 @@ test('a trainer writes a lesson, and its link plays in a fresh browser', async (
 
   await editor.button('share').click()
   await expect(mesoscope.dialog).toContainText('The recipient needs Mesoscope running at')
+  await mesoscope.shareMore.click()
   await mesoscope.dialog.getByRole('textbox', { name: TEXTS.en.share['address.label'] }).fill('example.org/mesoscope/')
   const link = await editor.link()
   expect(link).toMatch(/^https:\/\/example\.org\/mesoscope\/#\/s\/playground\?/)

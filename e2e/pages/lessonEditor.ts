@@ -56,6 +56,7 @@ export class LessonEditor {
   /** Opens the editor from the Share dialog. */
   async open(): Promise<void> {
     await this.mesoscope.button('top.share').click()
+    await this.mesoscope.shareMore.click()
     await this.mesoscope.button('command.storyboard').click()
     await expect(this.region).toBeVisible()
   }

@@ -287,11 +287,15 @@ export class Mesoscope {
     }, test)
   }
 
-  /** Opens Share and unfolds all its parts. */
+  /** Opens Share and expands More. */
   async openExports(): Promise<void> {
     await this.run('command.share')
-    for (const key of ['share.qrAndEmbed', 'share.exports'] as const)
-      await this.dialog.getByText(this.word(key)).click()
+    await this.shareMore.click()
+  }
+
+  /** More in the Share dialog. */
+  get shareMore(): Locator {
+    return this.dialog.locator('summary').getByText(this.word('share.more'), { exact: true })
   }
 
   /** Runs a command through the palette. */

@@ -1,6 +1,7 @@
 /** No secret of an imported or live app reaches the address, the history, or anything made for others. */
-import { deflate } from '#cli/deflate.ts'
+import { deflate, inflate } from '#cli/deflate.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
+import { decodeLink } from '#model/link/decode.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
@@ -220,6 +221,10 @@ test('the picture and the handout of a comparison omit a replaced key', async ({
   const picture = await saved(mesoscope, 'share.svg')
   expect(picture + (await saved(mesoscope, 'share.mermaid'))).not.toContain(MARKER)
   expect(picture).toContain('env.redacted-1')
+  const shared = await mesoscope.dialog.getByRole('textbox', { name: 'Link', exact: true }).inputValue()
+  const { intro } = await decodeLink(shared, inflate, () => null)
+  expect(intro.headline).not.toBe('')
+  expect(JSON.stringify(intro)).not.toContain(MARKER)
   await mesoscope.dialog.getByRole('checkbox', { name: TEXTS.en.privacy.includeOriginal }).check()
   expect(await saved(mesoscope, 'share.svg')).toContain(KEY)
 

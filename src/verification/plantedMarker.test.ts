@@ -15,14 +15,17 @@ import { CLUSTER } from '#sim/components/index.ts'
 import { simulate } from '#sim/simulate.ts'
 import { traceAsJsonLines } from '#store/api/jsonLines.ts'
 import { builtIn } from '#store/links/builtIn.ts'
+import { redactLesson } from '#store/links/lessonSecrets.ts'
 import { sharedBranchName } from '#store/links/privacy.ts'
 import { redactedSession } from '#store/links/redactedSession.ts'
-import { sharedLinkOf } from '#store/links/sharedLink.ts'
+import { headlineOf } from '#store/links/headline.ts'
+import { introOf, sharedLinkOf } from '#store/links/sharedLink.ts'
 import { tabTitle } from '#store/links/tabTitle.ts'
 import { addressBarFragment } from '#store/links/writeLink.ts'
 import { nearApp } from '#store/nearApp.fixture.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { markShared } from '#store/session/title.ts'
 import { branchNameFromAction } from '#ui/acting/branchName.ts'
 import { flowFigureAt, flowText } from '#ui/flow/flowFigure.ts'
 import { fixBranchName } from '#ui/panels/explain/why/displayText.ts'
@@ -152,11 +155,11 @@ function exportedTexts({ trace, scenario }) {
 
 const contentOf = async (fragment) => fragment + JSON.stringify(await decodeLink(fragment, inflate, builtIn))
 
-function open(document) {
+function open(document, atMs = UNTIL_MS) {
   const { app, work } = nearApp()
   app.intents.openDocument(document, { name: '', base: null })
-  app.playback.seekTime(UNTIL_MS)
-  work()
+  app.playback.seekTime(atMs)
+  if (atMs > 0) work()
   return app
 }
 
@@ -180,10 +183,27 @@ function expectSameRun({ path, text, value }) {
 async function expectNoLeak({ path, text, value }) {
   const app = open(value)
   const session = app.store.getState()
-  const redacted = currentBranch(await redactedSession({ ...app, makeWorker: workerInThisThread }, session))
+  const shared = await redactedSession({ ...app, makeWorker: workerInThisThread }, session)
+  const redacted = currentBranch(shared)
+  const panels = app.panels.getState()
+  // The title that was proposed while the original values were included must not be sent later.
+  markShared(app.opener.writer, introOf(session, panels, headlineOf(session)))
+  const titled = app.store.getState()
+  const reply = {
+    ...open({ ...value, title: 'Reply', actions: [], seed: 5 }, 0).store.getState(),
+    isReceived: true,
+    opened: value,
+  }
+  const replyLink = await sharedLinkOf(reply, panels)
+  expect(replyLink).toContain('&was=')
+  const where = { [`app.env.${text}`]: text, 'body.body.cmd': text }
+  const parts = [{ subject: { kind: 'row', match: { type: 'sent', where } } }]
   const texts = [
     await contentOf(await addressBarFragment(session)),
-    await contentOf(await sharedLinkOf(session, app.panels.getState())),
+    await contentOf(await sharedLinkOf(titled, panels)),
+    JSON.stringify(introOf(titled, panels, headlineOf(shared))), // As in the Share dialog.
+    await contentOf(replyLink),
+    JSON.stringify(redactLesson({ scenario: KINDS.app, parts }, []).lesson), // Its pattern matches no value.
     path === '/title' ? '' : tabTitle(app), // The user's own tab shows their title.
     ...exportedTexts(redacted),
   ]
@@ -218,7 +238,7 @@ describe.each(Object.entries(SCENARIOS))('a marker in the %s', (name, scenario) 
   // scenarios take turns, and each form is exported from two or three of them.
   const turn = Object.keys(SCENARIOS).indexOf(name)
   it.each(oneOfEach(Map.groupBy(secrets, ({ form }) => form)).filter(({ form }) => (form + turn) % 3 === 0))(
-    'in form $form at $place is in no link, title or export, and leaves the run the same',
+    'in form $form at $place is in no link, title, reply, pattern or export, and leaves the run the same',
     async (planting) => {
       expectSameRun(planting)
       await expectNoLeak(planting)

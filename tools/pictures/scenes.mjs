@@ -145,6 +145,7 @@ async function steps({ page, url, labels, save }) {
   await page.goto(`${url}#/s/playground`)
   await playTo(page, labels.submit)
   await press(page, labels.share)
+  await page.locator('[role=dialog] summary').last().click() // More
   await press(page, labels.handout)
   await page.getByRole('button', { name: labels.print, disabled: false }).waitFor()
   const figure = await page.locator('article figure image').getAttribute('href')

@@ -3,6 +3,7 @@
  * from the command palette, while its `when` is true. `intents` has the operations that change the page's `store`.
  * The commands' ids cannot change, because users' key bindings are stored under them.
  */
+import { documentText } from '#content/locales/documentText.ts'
 import { LANGS } from '#content/locales/languages.ts'
 import { type Dialect, DIALECTS } from '#facts/settings/view.ts'
 import type { App } from '../app.ts'
@@ -11,9 +12,11 @@ import { closeComparison, comparisonStore } from '../compare/comparing.ts'
 import { isSingleRun } from './compareCommands.ts'
 import { LANE_COMMANDS, showsSequenceDiagram } from './laneCommands.ts'
 import { isLocalAddress, readPublicAddress, sharedAddress } from '../links/publicAddress.ts'
-import { sharedLinkOf } from '../links/sharedLink.ts'
+import { introOf, sharedLinkOf } from '../links/sharedLink.ts'
+import { isPlayingToResult, pauseAtComingResult } from '../playback/resultForSharing.ts'
+import { markShared } from '../session/title.ts'
 import { isRedacted } from '../links/writeLink.ts'
-import { copyPendingText } from '../session/clipboard.ts'
+import { copyPending } from '../session/clipboard.ts'
 import { showsFlow } from '../session/flow.ts'
 import { shownBox } from '../session/openBox.ts'
 import { chooseTab, type Level, levelOf } from '../session/level.ts'
@@ -98,14 +101,19 @@ function nextOf<T>(list: readonly T[], value: T): T {
 }
 
 /** The link to the current moment of the run; null if it is too large. */
-async function currentLink({ store, panels, opener: { writer } }: App, pageUrl: string) {
+async function currentLink(app: App, pageUrl: string) {
+  const { store, panels, opener } = app
+  if (isPlayingToResult(app)) await pauseAtComingResult(app)
   // Just after an edit or a new branch, the link would lack its moment.
-  await waitForRecords(writer, { ordinal: store.getState().cursor.ordinal })
+  await waitForRecords(opener.writer, { ordinal: store.getState().cursor.ordinal })
   const [session, openPanels] = [store.getState(), panels.getState()]
   const lesson = lessonForSharedLink(openPanels)
   const fragment = await sharedLinkOf(session, openPanels)
   if (fragment === null) return null
-  return { url: `${pageUrl}${fragment}`, isRedacted: isRedacted(session, lesson), isLocal: isLocalAddress(pageUrl) }
+  const intro = introOf(session, openPanels)
+  const title = intro.title ?? documentText(openPanels.lesson?.title, session.lang)
+  const url = `${pageUrl}${fragment}`
+  return { url, title, intro, lifetime: session.lifetime, isRedacted: isRedacted(session, lesson) }
 }
 
 async function copyLink(app: App): Promise<void> {
@@ -113,13 +121,14 @@ async function copyLink(app: App): Promise<void> {
   const pageUrl = sharedAddress(readPublicAddress(app.opener.storage), globalThis.location)
   if (pageUrl === null) return dialogOpener('share')(app)
   const pending = currentLink(app, pageUrl)
-  const [link, isCopied] = await Promise.all([pending, copyPendingText(pending.then((made) => made?.url ?? null))])
+  const [link, isCopied] = await Promise.all([pending, copyPending(pending, { isLink: true })])
   if (!link) return intents.notify({ key: 'notice.noRoom', params: {}, tone: 'warning' })
   if (!isCopied) return intents.notify({ key: 'notice.notCopied', params: {}, tone: 'warning' })
+  if (!link.lifetime.aborted) markShared(app.opener.writer, link.intro)
   // The notices say if secrets were left out of the link, and if its address is a local one.
   const key = link.isRedacted ? 'notice.copiedRedacted' : 'notice.copied'
   intents.notify({ key, params: {}, tone: 'info' })
-  if (link.isLocal) intents.notify({ key: 'notice.copiedLocal', params: {}, tone: 'info' })
+  if (isLocalAddress(pageUrl)) intents.notify({ key: 'notice.copiedLocal', params: {}, tone: 'info' })
 }
 
 function openMessageSearch({ panels }: App): void {

@@ -1,61 +1,15 @@
-import { LOST_REPORT } from '#features/lessons/content/lessons/lost-report.ts'
 import { withIntro } from '#model/link/intro.ts'
 import { describe, expect, it } from 'vitest'
 import { markImported } from '../session/branches.ts'
 import { closeIntroduction, isIntroducing, isReceivedRun } from './arrival.ts'
-import { decodeFragment } from './link.ts'
 import { powerFailure, recipientOf } from './received.fixture.ts'
-import { introOf, plainLinkOf, setNote, sharedLinkOf } from './sharedLink.ts'
+import { sharedLinkOf } from './sharedLink.ts'
 import { tabTitle } from './tabTitle.ts'
 import { linkOf } from './writeLink.ts'
 
 type Page = Awaited<ReturnType<typeof recipientOf>>
 const share = ({ app, session }: Page) => sharedLinkOf(session(), app.panels.getState())
-const LESSON = { ...LOST_REPORT, id: 'lost-report' }
 const DOWN = /^\/web was down for \d+ s/
-
-describe('a link from Share', { tags: 'long' }, () => {
-  it('has the headline in at most 100 characters, and the note', async () => {
-    const sender = await powerFailure()
-    const link = (await share(sender)) ?? ''
-    expect(link.length - ((await linkOf(sender.session())) ?? '').length).toBeLessThanOrEqual(100)
-    expect((await decodeFragment(link)).intro?.headline).toMatch(DOWN)
-    setNote(sender.app.intents, sender.session(), 'Look')
-    expect((await recipientOf(await share(sender))).session().arrival?.note).toBe('Look')
-  })
-
-  it('has a note only at the moment for which it was written', async () => {
-    const sender = await powerFailure()
-    const note = async () => (await decodeFragment(await share(sender))).intro?.note ?? ''
-    const { cursor } = sender.session()
-    setNote(sender.app.intents, sender.session(), 'Look')
-    sender.app.playback.seekTime(15_000)
-    expect(await note()).toBe('')
-    sender.app.intents.seek(cursor)
-    expect(await note()).toBe('Look')
-  })
-
-  it('has no headline if a value is redacted', async () => {
-    const sender = await powerFailure({ env: { PASSWORD: 'swordfish' } })
-    expect(await share(sender)).not.toContain('&h=')
-    expect(introOf(sender.session(), sender.app.panels.getState(), true).headline).toMatch(DOWN)
-  })
-
-  it('has neither headline nor note in a lesson', async () => {
-    const sender = await powerFailure()
-    setNote(sender.app.intents, sender.session(), 'Look')
-    sender.app.panels.setState({ lesson: LESSON })
-    expect(await share(sender)).toMatch(/^(?!.*&(h|say)=).*&lesson=lost-report/)
-  })
-
-  it('is short for a built-in lesson until the learner goes on', async () => {
-    const { app, session } = await recipientOf('')
-    app.intents.openDocument(LOST_REPORT.scenario, { name: '', base: null })
-    const panels = { ...app.panels.getState(), lesson: LESSON }
-    expect(await plainLinkOf(session(), panels)).toBe('?lesson=lost-report')
-    expect(await plainLinkOf(session(), { ...panels, part: 1 })).toMatch(/^#.*&p=2/)
-  })
-})
 
 describe('the introduction', { tags: 'long' }, () => {
   it('comes with an old link too, and stays until the run is changed', async () => {

@@ -1,5 +1,5 @@
 /** Notices that say where the user's work is, after a navigation or a change of the address. */
-import { runTitle } from '../persistence/runTitle.ts'
+import { isOwnRun, runTitle } from '../persistence/runTitle.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 import { addRedoToBranch } from '../session/undo.ts'
 import { STORES_WORK } from '../standalone.ts'
@@ -35,10 +35,11 @@ export async function offerLatestRun(opener: Opener): Promise<void> {
   const { writer, persistence } = opener
   if (writer.session.embed) return
   const { lifetime } = writer.session
-  const runs = await (await persistence.workspaceStore()).list()
+  const workspaceStore = await persistence.workspaceStore()
+  const runs = await workspaceStore.list()
   const { workspace, words } = writer.session
-  const latest = runs.find(({ id, isOnlyReceived }) => id !== workspace && !isOnlyReceived)
-  if (!latest || lifetime.aborted) return
+  const latest = runs.find((run) => run.id !== workspace && isOwnRun(run))
+  if (!latest || !workspaceStore.isStoring || lifetime.aborted) return
   const name = runTitle(words, latest)
   const button = { label: 'notice.latestRun.open', run: () => void openStoredWorkspace(opener, latest.id) } as const
   writer.notify({ key: 'notice.latestRun', params: { name }, tone: 'info', button })

@@ -1,35 +1,39 @@
-/** What a link for other people has besides its run: the headline and the note, or the short address of a lesson. */
+/** What a link for other people has besides its run: the title, the headline and the note, or a lesson's short address. */
 import { withIntro } from '#model/link/intro.ts'
 import type { LinkIntro } from '#model/link/types.ts'
-import { shownCursor } from '../playback/selectedRow.ts'
-import type { Intents } from '../session/intents.ts'
+import { redactForSharing } from '#content/scenarios/redaction.ts'
+import { scenarioName } from '../persistence/runTitle.ts'
+import { contentsOf } from '../persistence/summary.ts'
+import { noteOf } from '../session/note.ts'
 import type { OpenPanels } from '../session/openPanels.ts'
 import { currentBranch, type Session } from '../session/session.ts'
+import { typedTitleOf } from '../session/title.ts'
+import { builtIn } from './builtIn.ts'
 import { headlineOf } from './headline.ts'
 import { sameDocument } from './opening.ts'
 import { lessonForSharedLink } from './playingLesson.ts'
-import { isRedacted, linkOf } from './writeLink.ts'
+import { hasReplacedTexts } from './redactedSession.ts'
+import { linkOf } from './writeLink.ts'
 
-/** The key under which earlier releases stored one note for the whole run. It is removed at the first edit. */
-const LEGACY_NOTE = 'shareNote'
+type Heading = Pick<LinkIntro, 'headline' | 'above'> | null
 
-/** The sender's note is about one moment of one branch. It is stored with the run, among the drafts of forms. */
-const noteKey = (session: Session): string => `shareNote ${session.current} ${shownCursor(session).ordinal}`
-
-export function noteOf(session: Session): string {
-  return session.drafts[noteKey(session)] ?? session.drafts[LEGACY_NOTE] ?? ''
+/** The headline, or else the name of the redacted scenario. A built-in scenario's title needs no list of apps. */
+export function proposedTitle(session: Session, heading: Heading): string {
+  if (heading?.headline) return heading.headline
+  const { words, base } = session
+  const { document } = redactForSharing(currentBranch(session).document)
+  const original = builtIn(base)
+  const apps = original && sameDocument(original, document) ? [] : contentsOf(document).apps
+  return scenarioName({ title: document.title ?? null, apps }, words, words.t('scenario.untitled'))
 }
 
-export function setNote(intents: Intents, session: Session, note: string): void {
-  intents.setDraft(noteKey(session), note || null)
-  intents.setDraft(LEGACY_NOTE, null)
-}
+/** The screen's headline could quote a value that the link redacts. Only the Share dialog has the redacted run. */
+const headingWithoutSecrets = (session: Session): Heading => (hasReplacedTexts(session) ? null : headlineOf(session))
 
-/** A headline could give away a lesson's answer, or quote a value that the link redacts. */
-export function introOf(session: Session, { lesson }: OpenPanels, includesSecrets = false): LinkIntro {
+/** `heading` is that of the run as it is shared. A lesson has its own words, and a headline could give away an answer. */
+export function introOf(session: Session, { lesson }: OpenPanels, heading = headingWithoutSecrets(session)): LinkIntro {
   if (lesson) return {}
-  const headline = includesSecrets || !isRedacted(session, null) ? headlineOf(session) : null
-  return { ...headline, note: noteOf(session) }
+  return { ...heading, title: typedTitleOf(session) ?? proposedTitle(session, heading), note: noteOf(session) }
 }
 
 /** `?lesson=ID` for a built-in lesson: at its first part with its run unchanged, or at the end of its presentation. */
@@ -44,7 +48,7 @@ export async function plainLinkOf(session: Session, panels: OpenPanels, includes
   return shortLessonLink(session, panels) ?? linkOf(session, lessonForSharedLink(panels), includesSecrets)
 }
 
-/** The same with the headline and the note, redacted. */
+/** The same with the title, the headline and the note, redacted. */
 export async function sharedLinkOf(session: Session, panels: OpenPanels): Promise<string | null> {
   const link = await plainLinkOf(session, panels)
   return link && withIntro(link, introOf(session, panels))

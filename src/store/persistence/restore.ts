@@ -2,6 +2,7 @@
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
 import { createBranch, replaceBranches } from '../session/branches.ts'
+import { withMigratedNotes } from '../session/note.ts'
 import type { Branch, BranchStep, Cursor } from '../session/session.ts'
 import { impliedOpened, type SavedBranch, type Workspace } from './workspace.ts'
 
@@ -28,7 +29,7 @@ function restoreSteps({ closed = [], left = [] }: Workspace, branches: readonly 
 
 /** Replaces the open workspace. `at`: cursor instead of the stored one. Returns false if no branch can be opened. */
 export function restoreWorkspace(writer: SessionWriter, workspace: Workspace, at: Cursor | null = null): boolean {
-  const { id, base, drafts, isImported = false, isReceived = false, title = null } = workspace
+  const { id, base, lessonKind, isImported = false, isReceived = false, title = null } = workspace
   const branches = workspace.branches.flatMap(restoreBranch)
   const current = branches.find((branch) => branch.id === workspace.current) ?? branches[0]
   if (!current) return false
@@ -45,8 +46,9 @@ export function restoreWorkspace(writer: SessionWriter, workspace: Workspace, at
     isImported,
     isReceived,
     title,
+    lessonKind,
     branchSteps: restoreSteps(workspace, branches),
-    drafts,
+    drafts: withMigratedNotes(workspace),
   })
   return true
 }

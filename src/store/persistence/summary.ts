@@ -5,10 +5,8 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { hasPlaceholders } from '#model/secrets/placeholders.ts'
 import { documentHash } from './documentHash.ts'
+import { MAX_LISTED_APPS } from './runTitle.ts'
 import type { Workspace } from './workspace.ts'
-
-/** Number of apps in a run's name. A summary has one more, which shows that the list is cut. */
-export const MAX_LISTED_APPS = 3
 
 export interface WorkspaceSummary {
   readonly id: string
@@ -30,12 +28,16 @@ export interface WorkspaceSummary {
   readonly isFork?: boolean
   /** The text of the run's own title, if it has one; `title` is the scenario's. */
   readonly runTitle?: string
+  /** Whether a lesson has opened it, and the user has not given it a title. */
+  readonly isLesson?: boolean
+  /** An unchanged run of a built-in lesson is stored only so that a reload finds the learner's answers. */
+  readonly isHidden?: boolean
 }
 
 /** Cached, because every move of the cursor saves the workspace. */
 const CONTENTS = new WeakMap<ScenarioDocument, { readonly apps: readonly string[]; readonly isRedacted: boolean }>()
 
-function contentsOf(document: ScenarioDocument) {
+export function contentsOf(document: ScenarioDocument) {
   return getOrAdd(CONTENTS, document, () => {
     const parsed = parseScenario(document)
     const apps = parsed.ok ? workloadNames(parsed.value).slice(0, MAX_LISTED_APPS + 1) : []
@@ -55,13 +57,16 @@ export function summaryOf(workspace: Workspace): WorkspaceSummary {
   const { apps, isRedacted } = shown ? contentsOf(shown.document) : { apps: [], isRedacted: false }
   // Earlier releases did not record where a workspace came from.
   const isReceived = workspace.isReceived ?? (isRedacted && !isImported)
+  const isLesson = workspace.lessonKind !== undefined && !workspace.title
+  const markers = branches.reduce((sum, branch) => sum + branch.markers.length, 0)
+  const isUntouched = !hasUserChanges(workspace) && markers === 0 && branches.length === 1 && !shown?.isNamed
   return {
     id,
     title: shown?.document.title ?? null,
     base,
     savedAtMs,
     branches: branches.length,
-    markers: branches.reduce((sum, { markers }) => sum + markers.length, 0),
+    markers,
     hashes: branches.map(({ document }) => documentHash(document)),
     apps,
     actions: shown?.document.actions?.length ?? 0,
@@ -69,12 +74,6 @@ export function summaryOf(workspace: Workspace): WorkspaceSummary {
     isOnlyReceived: isReceived && !hasUserChanges(workspace),
     isFork,
     ...(workspace.title && { runTitle: workspace.title.text }),
+    ...(isLesson && { isLesson, isHidden: workspace.lessonKind === 'builtIn' && isUntouched }),
   }
-}
-
-/** The newest first, except that the user's latest own run comes before any that they have only received. */
-export function inOrderOfRecency(summaries: readonly WorkspaceSummary[]): readonly WorkspaceSummary[] {
-  const byTime = summaries.toSorted((a, b) => b.savedAtMs - a.savedAtMs)
-  const latest = byTime.find(({ isOnlyReceived }) => !isOnlyReceived)
-  return latest ? [latest, ...byTime.filter((summary) => summary !== latest)] : byTime
 }

@@ -43,7 +43,7 @@ export function isWorthKeeping(session: Session): boolean {
   if (hasBranched || Object.keys(drafts).length > 0 || hasEdits(currentBranch(session))) return true
   // An embedded page opens its scenario again on each load.
   if (embed) return false
-  if (session.title) return true
+  if (session.title?.isReceived === false) return true
   const original = builtIn(base)
   return !original || !sameDocument(currentBranch(session).document, original)
 }

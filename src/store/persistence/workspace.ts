@@ -15,7 +15,7 @@ import { builtIn } from '../links/builtIn.ts'
 import { parseGeneratedName } from '../session/branchName.ts'
 import { MAX_MARKER_NAME_LENGTH, MAX_MARKERS } from '../session/markers.ts'
 import type { Branch, Cursor, Marker, Restart, SavedFrame, Session } from '../session/session.ts'
-import { parseTitle, type RunTitle } from '../session/title.ts'
+import type { RunTitle } from '../session/title.ts'
 import type { Puts } from './storage.ts'
 import { summaryOf } from './summary.ts'
 
@@ -79,6 +79,7 @@ export interface Workspace {
   /** Whether it began as a link. */
   readonly isReceived?: boolean
   readonly title?: RunTitle | null
+  readonly lessonKind?: Session['lessonKind']
   /** Whether it was saved beside another tab's version of the same workspace. */
   readonly isFork?: boolean
   readonly closed?: readonly ClosedBranch[]
@@ -137,6 +138,7 @@ export function savedWork(session: Session): Omit<Workspace, 'id' | 'edition' | 
     isImported,
     ...(isReceived && { isReceived }),
     ...(session.title && { title: session.title }),
+    ...(session.lessonKind && { lessonKind: session.lessonKind }),
     closed,
     ...(left.length > 0 && { left }),
   }
@@ -234,6 +236,12 @@ function parseClosedBranch(value: Fields): ClosedBranch[] {
   return branch ? [{ branch, to, index: integerOr(value['index'], 0), edits }] : []
 }
 
+function parseTitle(value: unknown): RunTitle | null {
+  const { text, isProposed, isReceived } = asObject(value) ?? {}
+  if (typeof text !== 'string') return null
+  return { text, isProposed: isProposed === true, isReceived: isReceived === true }
+}
+
 /** Whether a newer release wrote the entry, which must then stay unchanged. */
 export function isFromNewerVersion(value: unknown): boolean {
   return isPlainObject(value) && typeof value['version'] === 'number' && value['version'] > WORKSPACE_VERSION
@@ -247,6 +255,7 @@ export function parseWorkspace(value: unknown, id: string): Workspace | null {
   const unreadable = asList(value['branches']).filter((_, i) => parsed[i] === null)
   const first = branches[0]
   if (!first) return null
+  const { lessonKind } = value
   const drafts = Object.entries(asObject(value['drafts']) ?? {})
   return {
     id,
@@ -261,6 +270,7 @@ export function parseWorkspace(value: unknown, id: string): Workspace | null {
     isImported: value['isImported'] === true,
     ...(value['isReceived'] === true && { isReceived: true }),
     ...('title' in value && { title: parseTitle(value['title']) }),
+    ...((lessonKind === 'builtIn' || lessonKind === 'other') && { lessonKind }),
     ...(value['isFork'] === true && { isFork: true }),
     closed: asObjects(value['closed']).flatMap(parseClosedBranch),
     left: asObjects(value['left']).map((step) => ({ id: String(step['id']), edits: parseEditCounts(step['edits']) })),

@@ -14,7 +14,9 @@
  * A save that only moves the playback position is no edit. To tell the two apart, we compare snapshots (`UserWork`):
  * lists of all values that the user can edit.
  */
+import { asObject } from '#base/json.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { builtIn } from '../links/builtIn.ts'
 import { sameDocument } from '../links/opening.ts'
 import type { Session } from '../session/session.ts'
 import { HAS_WORKSPACES_KEY, tombstoneKey } from './workspaceKeys.ts'
@@ -25,7 +27,8 @@ import { migrateLegacyWorkspace } from './legacyWorkspace.ts'
 import { UnloadBackups } from './unloadBackups.ts'
 import type { LocalStorage } from './versioned.ts'
 import { editionOf, entriesOf, isFromNewerVersion, parseWorkspace, savedWork, type Workspace } from './workspace.ts'
-import { inOrderOfRecency, summaryOf, type WorkspaceSummary } from './summary.ts'
+import { inOrderOfRecency } from './runTitle.ts'
+import { summaryOf, type WorkspaceSummary } from './summary.ts'
 import { documentHash } from './documentHash.ts'
 
 /** `unread`: some stored branches cannot be parsed. `aside`: an unreadable entry was set aside under a backup key. */
@@ -65,6 +68,8 @@ export interface WorkspaceStoreOptions {
 export class WorkspaceStore {
   /** Set by `autosave.ts`, which debounces its calls of `save`. Makes it save now, so that a read sees all edits. */
   flushBeforeRead: () => Promise<void> = async () => undefined
+  /** Whether the browser has refused the latest attempt to list the workspaces. */
+  private isBlocked = false
   private readonly lastSeen = new Map<string, LastSeen>()
   /** New ids of workspaces that were stored separately because another tab had changed them, by former id. */
   private readonly forkedIds = new Map<string, string>()
@@ -89,6 +94,11 @@ export class WorkspaceStore {
       // The migrated workspace could not be written. No session has an empty snapshot, so its next save is an edit.
       this.failedWrites.set(workspace.id, { workspace, snapshot: [] })
     })
+  }
+
+  /** Whether the runs of the latest `list`, and further ones, outlast the page. */
+  get isStoring(): boolean {
+    return !this.isBlocked && this.hasSavedAll
   }
 
   /** Whether all saved workspaces were written successfully. */
@@ -157,7 +167,12 @@ export class WorkspaceStore {
    */
   async find(document: ScenarioDocument, base: string | null): Promise<Workspace | null> {
     const hash = documentHash(document)
-    const candidates = (await this.list()).filter((entry) => entry.base === base && entry.hashes.includes(hash))
+    const original = builtIn(base)
+    // Whoever opens a built-in scenario does not mean the run of it that was once shared under a title.
+    const skipsTitled = original !== undefined && sameDocument(original, document)
+    const candidates = (await this.summaries())
+      .filter((entry) => entry.base === base && entry.hashes.includes(hash))
+      .filter((entry) => !skipsTitled || entry.runTitle === undefined)
     for (const { id } of candidates) {
       const found = await this.open(id)
       if (!found) continue
@@ -168,10 +183,17 @@ export class WorkspaceStore {
     return null
   }
 
-  /** Summaries of all workspaces, the user's latest first. */
-  list(): Promise<readonly WorkspaceSummary[]> {
+  /** Summaries of the workspaces that lists show, the user's latest first. */
+  async list(): Promise<readonly WorkspaceSummary[]> {
+    return (await this.summaries()).filter(({ isHidden }) => !isHidden)
+  }
+
+  private summaries(): Promise<readonly WorkspaceSummary[]> {
     return this.readWhenUpToDate(async () => {
-      const saved = (await this.options.entryStorage.list('summary/').catch(() => [])) as readonly WorkspaceSummary[]
+      const listed = await this.options.entryStorage.list('summary/').catch(() => null)
+      this.isBlocked = listed === null
+      const saved = (listed ?? []) as readonly WorkspaceSummary[]
+      await this.removeRepeatedVisits(saved)
       const unsaved = [...this.failedWrites.values()].map(({ workspace }) => summaryOf(workspace))
       const written = saved.filter(({ id }) => !this.failedWrites.has(id))
       const others = await Promise.all(
@@ -179,6 +201,21 @@ export class WorkspaceStore {
       )
       return inOrderOfRecency([...unsaved, ...others])
     })
+  }
+
+  /** Each visit to a built-in lesson stores a hidden run, of which only the newest can be continued. */
+  private async removeRepeatedVisits(summaries: readonly WorkspaceSummary[]): Promise<void> {
+    const hidden = summaries.filter(({ isHidden }) => isHidden)
+    const repeated = hidden.filter(({ hashes, savedAtMs }) =>
+      hidden.some((other) => other.hashes[0] === hashes[0] && other.savedAtMs > savedAtMs),
+    )
+    for (const { id } of repeated) {
+      // Another tab may have changed it meanwhile. Without a tombstone, a tab that has it open can store it again.
+      const removal = this.options.entryStorage.change([`summary/${id}`], ([summary]) =>
+        asObject(summary)?.['isHidden'] ? { [`workspace/${id}`]: undefined, [`summary/${id}`]: undefined } : {},
+      )
+      await removal.catch(() => undefined)
+    }
   }
 
   /** Rewrites the summary that an earlier release has stored with fewer keys. */
@@ -247,11 +284,9 @@ export class WorkspaceStore {
     })
   }
 
+  /** A failure is reported at the first change, which is when the user can lose something. */
   private readEntry(key: string): Promise<unknown> {
-    return this.options.entryStorage.get(key).catch((error: unknown) => {
-      this.options.reportProblem(failureOf(error))
-      return undefined
-    })
+    return this.options.entryStorage.get(key).catch(() => undefined)
   }
 
   private async commitOrKeepForRetry(write: PendingWrite): Promise<void> {
@@ -263,7 +298,10 @@ export class WorkspaceStore {
       if (isSameWork(this.newestWork.get(id) ?? write.snapshot, write.snapshot)) this.unloadBackups.remove(id)
     } catch (error) {
       this.failedWrites.set(id, write)
-      this.options.reportProblem(failureOf(error))
+      // Someone who has only opened a link or a lesson has nothing to lose.
+      const { isOnlyReceived, isHidden, markers } = summaryOf(write.workspace)
+      const hasNoWork = isHidden || (isOnlyReceived && markers === 0)
+      if (!hasNoWork) this.options.reportProblem(failureOf(error))
       return
     }
     // Storage works, so retry the writes that failed earlier.

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { copyPendingText } from './clipboard.ts'
+import { copyPending } from './clipboard.ts'
 
 afterEach(() => void vi.unstubAllGlobals())
 
@@ -11,7 +11,7 @@ it.each([
   const write = vi.fn(async ([item]) => void (written = await (await item['text/plain']).text()))
   vi.stubGlobal('navigator', { clipboard: { write } })
   vi.stubGlobal('ClipboardItem', Object)
-  const copying = copyPendingText(Promise.resolve(text))
+  const copying = copyPending(Promise.resolve(text))
   expect(write).toHaveBeenCalledOnce()
   expect([await copying, written]).toEqual([isCopied, text])
 })

@@ -27,6 +27,8 @@ export interface LabHandover {
   readonly builtInId?: string
   /** Continues with the latest stored run, or with the cluster of `mesoscope serve`. */
   readonly resumes?: 'latestRun' | 'liveCluster'
+  /** The id of a stored run to continue. */
+  readonly workspace?: string
   /** Whether the user came to submit an app. */
   readonly opensForm?: boolean
   readonly dialog?: { readonly name: DialogName; readonly about: string | null }
@@ -37,6 +39,7 @@ export interface LabHandover {
 export async function applyHandover(app: App, handover: LabHandover): Promise<void> {
   const { document, record, actionAtMs, opensForm, dialog, command } = handover
   if (document) openScenarioInput(app.opener, document)
+  if (handover.workspace) await openStoredWorkspace(app.opener, handover.workspace)
   if (handover.resumes === 'latestRun') {
     const [latest] = await (await app.opener.persistence.workspaceStore()).list()
     if (latest) await openStoredWorkspace(app.opener, latest.id)

@@ -1,6 +1,7 @@
 /**
  * "Start again": returns to the start of the scenario as it was opened, but on the cluster that the user has built.
- * Undo brings back the user's actions, and the moment that they left.
+ * Undo brings back the user's actions, and the moment that they left. A run that the user has shared or named stays as it
+ * is, in Recent runs, and a new one begins.
  */
 import { agentIdsOf } from '#model/scenario/agent.ts'
 import { viewOfPart } from '#model/lesson/lessonView.ts'
@@ -10,10 +11,13 @@ import type { Action, AgentDocument, ScenarioDocument } from '#model/scenario/do
 import { withDcosTimeoutsAsIn } from '#model/settings/dcosTimeouts.ts'
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
-import { initialCursorOf, reopeningCursorOf } from '../links/builtIn.ts'
+import { initialCursorOf, reopeningCursorOf, titleOf } from '../links/builtIn.ts'
 import { currentBranch, type Session } from './session.ts'
 import { sameDocument } from '../links/opening.ts'
+import { offerLatestRun } from '../links/navigationNotices.ts'
+import { STORES_WORK } from '../standalone.ts'
 import { crossRestart } from './branches.ts'
+import { hasOwnTitle } from './title.ts'
 import { branchNameFields } from './branchName.ts'
 import { timelineView } from './timelineView.ts'
 
@@ -69,6 +73,13 @@ function restartedName({ words }: Session) {
   return branchNameFields({ text: words.t(key), lang: words.lang, from: { is: 'key', key, params: {} } })
 }
 
+function beginNewRun({ store, intents, opener }: App, document: ScenarioDocument, at: number): void {
+  const { base, lang, opened, isImported = false, isReceived = false } = store.getState()
+  if (!intents.openDocument(document, { name: titleOf(document, lang), base, at: { ordinal: -1, at } })) return
+  opener.writer.set({ opened, isImported, isReceived })
+  if (STORES_WORK) void offerLatestRun(opener)
+}
+
 export function startAgain(app: App): void {
   const { store, intents, opener, panels } = app
   const { lesson, part } = panels.getState()
@@ -92,6 +103,7 @@ export function startAgain(app: App): void {
   const at =
     reopeningCursorOf(session.base, restarted)?.at ??
     Math.max(0, Math.min(initialCursorOf(session.base).at, beforeActions))
+  if (hasOwnTitle(session) && !lesson && !isLive(session)) return beginNewRun(app, restarted, at)
   const cursor = { ordinal: at === 0 ? -1 : trace.ordinalAt(at), at }
   intents.compareWith(null)
   intents.select(null)

@@ -1,5 +1,5 @@
 import { MARKER, SECRET_APP } from '#model/secrets/secrets.fixture.ts'
-import { setNote } from '#store/links/sharedLink.ts'
+import { setNote } from '#store/session/note.ts'
 import { expect, it } from 'vitest'
 import { userOf, WEB } from '../acting/user.fixture.ts'
 import { annotationsOf } from './annotations.ts'

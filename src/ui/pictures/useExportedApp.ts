@@ -1,6 +1,8 @@
 import type { App } from '#store/app.ts'
+import { headlineOf } from '#store/links/headline.ts'
 import { hasReplacedTexts, redactedSession } from '#store/links/redactedSession.ts'
 import type { Playback } from '#store/playback/playback.ts'
+import { draftsForCopy } from '#store/session/note.ts'
 import { makeSession, type Session } from '#store/session/session.ts'
 import { useCallback, useEffect } from 'react'
 import { flushSync } from 'react-dom'
@@ -13,6 +15,10 @@ import { redactedAppStore } from '../shell/Exportable.tsx'
 import { whenDrawn } from './OffscreenRenderer.tsx'
 
 const REDACTED_APPS = new WeakSet<App>()
+const HEADLINES = new WeakMap<App, ReturnType<typeof headlineOf>>()
+
+/** The headline of a result of `useExportedApp` that has the redacted run; null for any other. */
+export const redactedHeadlineOf = (exported: App): ReturnType<typeof headlineOf> => HEADLINES.get(exported) ?? null
 
 const mainElement = () => document.querySelector('main')
 
@@ -61,12 +67,16 @@ export function useExportedApp(session: Session, includesSecrets = false): App |
     if (!shown) return
     if (shown === session) return whenDrawn(mainElement, () => setReady(app))
     const exported = redactedApp(app, shown)
-    const follow = ({ drafts, notices, settings }: Session) => exported.store.setState({ drafts, notices, settings })
+    const follow = ({ drafts, notices, settings }: Session) =>
+      exported.store.setState({ drafts: draftsForCopy({ ...session, drafts }, shown), notices, settings })
     follow(app.store.getState())
     const unsubscribe = app.store.subscribe(follow)
     let unfreeze: (() => void) | undefined
     const stopWaiting = whenDrawn(mainElement, () => {
-      unfreeze = readPageAs(exported, freezeShownFigure)
+      readPageAs(exported, () => {
+        unfreeze = freezeShownFigure()
+        HEADLINES.set(exported, headlineOf(exported.store.getState())) // A comparison's comes from its view.
+      })
       setReady(exported)
     })
     return () => {

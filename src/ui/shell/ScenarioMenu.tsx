@@ -80,7 +80,9 @@ export function ScenarioMenu(): ReactNode {
   const words = useWords()
   const { t, lang } = words
   const openBuiltInId = useSession((session) => session.base)
-  const title = useBranch(({ document }) => titleOf(document, lang)) || t('scenario.untitled')
+  const ownTitle = useSession((session) => session.title?.text)
+  const scenarioTitle = useBranch(({ document }) => titleOf(document, lang))
+  const title = ownTitle || scenarioTitle || t('scenario.untitled')
   const [runs, refreshRuns] = useRecentRuns()
   const playground = {
     label: titleOf(PLAYGROUND_DOCUMENT, lang),

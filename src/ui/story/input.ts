@@ -15,6 +15,7 @@ import { focusMainContent } from '../widgets/focusRecovery.ts'
 import { LAB_LINKS, NOW_YOU_DECIDE, WAITING_APP } from './labLinks.ts'
 import { courseResult, lessonOfLink, nextOfCourse } from './opening/course.ts'
 import { scrollToGallery, writeCards } from './opening/gallery.ts'
+import { offerRecentRuns } from './opening/resume.ts'
 import type { StoryEvent, StoryState } from './player.ts'
 import type { StoryPage } from './storyPage.ts'
 
@@ -104,6 +105,7 @@ function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<str
     lab: () => openLab(story.state.phase === 'told' ? story.currentHandover() : OPEN_PLAYGROUND),
     submit: () => openLab(OPEN_APP_FORM),
     latestRun: () => openLab({ resumes: 'latestRun' }),
+    recentRun: ({ dataset: { run: workspace = '' } }) => openLab({ workspace }),
     liveCluster: () => openLab({ resumes: 'liveCluster' }),
     learn: () => openLab(OPEN_LESSON_LIST),
     share: (button) => void share(button, story, openLab),
@@ -115,6 +117,7 @@ function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<str
       story.setLang(lang)
       writeTabTitle(story)
       void writeCards(story.host)
+      void offerRecentRuns(story.host)
     },
     // The cards (doors) on the last screen, each of which opens a variation of the launch.
     ...Object.fromEntries(LAB_LINKS.map(({ id, leadsTo }) => [`door.${id}`, () => openLab(leadsTo())])),

@@ -51,6 +51,7 @@ export function storyWords(lang: Lang) {
   })
   return {
     lang,
+    colon: words.colon,
     /** Translates a key. */
     say,
     /** The text for a `data-word` or `data-name` in the page's markup: a key, or `cpus.4` for “4 CPUs”. */

@@ -1,5 +1,5 @@
 /** A button that copies a text to the clipboard and confirms it. A notice reports if the browser refuses. */
-import { copyPendingText, copyText } from '#store/session/clipboard.ts'
+import { copyPending, copyText } from '#store/session/clipboard.ts'
 import { type ComponentProps, type ReactNode, useState } from 'react'
 import { Button } from './Button.tsx'
 import { useApp, useWords } from './context.ts'
@@ -8,20 +8,31 @@ interface CopyButtonProps extends ComponentProps<typeof Button> {
   readonly label: string
   /** The text, or a function that creates it on a click. Null copies nothing. */
   readonly text: string | (() => string | Promise<string | null>)
+  /** If the text is an address: what rich text shows instead. */
+  readonly linkTitle?: string | undefined
+  readonly onCopied?: (() => void) | undefined
 }
 
-export function CopyButton({ label, text, 'aria-label': name, ...button }: CopyButtonProps): ReactNode {
+function write(text: string | Promise<string | null>, title: string | undefined): Promise<boolean> {
+  if (typeof text !== 'string') return copyPending(text)
+  return title ? copyPending(Promise.resolve({ url: text, title }), { isLink: true }) : copyText(text)
+}
+
+export function CopyButton(props: CopyButtonProps): ReactNode {
+  const { label, text, linkTitle, onCopied, 'aria-label': name, ...button } = props
   const { intents } = useApp()
   const { t } = useWords()
   const [copied, setCopied] = useState<string | null>(null)
   const isCopied = typeof text === 'string' ? copied === text : copied !== null
   const copy = async (): Promise<void> => {
     const pending = typeof text === 'string' ? text : text()
-    const isWritten = typeof pending === 'string' ? copyText(pending) : copyPendingText(pending)
+    if (pending === '') return // It is still being made.
+    const isWritten = write(pending, linkTitle)
     const value = await pending
     if (value === null) return
-    if (await isWritten) setCopied(value)
-    else intents.notify({ key: 'notice.notCopied', params: {}, tone: 'warning' })
+    if (!(await isWritten)) return intents.notify({ key: 'notice.notCopied', params: {}, tone: 'warning' })
+    setCopied(value)
+    onCopied?.()
   }
   return (
     <Button

@@ -3,6 +3,8 @@ export default {
   'runs.none':
     'No runs yet. A run is saved here when you change something, mark a moment, or open a scenario of your own.',
   'runs.note': 'These runs are saved in this browser, each with its branches, markers and drafts.',
+  'runs.notStored':
+    'Browser storage is blocked or full, so new runs and changes last only until you close or reload the page. To keep a run, use Share › Save as a web page.',
   'runs.inMemory':
     'This file keeps your runs only until you close or reload it. To keep a run, use Share › Save as a web page.',
   'runs.actions': { one: '{count} action', other: '{count} actions' },

@@ -1,4 +1,5 @@
 /** Dialog for sharing the lesson being edited: as a link, an embed, a file, a presentation, a handout or a picture. */
+import { documentText } from '#content/locales/documentText.ts'
 import { partTextFormatter } from '#features/lessons/views/placeholders.ts'
 import { openPart } from '#features/lessons/store/authoring/editorRun.ts'
 import { lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
@@ -123,6 +124,7 @@ function ShareDialog({ lesson, work }: { readonly lesson: Lesson } & Pick<WebPag
   const link = useResolved(createFragment)
   const failure = useLessonFailure(lesson, includesSecrets)
   const fragment = failure === null ? link : undefined
+  const title = useSession(({ lang }) => documentText(lesson.title, lang))
   const hasNotes = lesson.parts.some(({ notes }) => notes)
   const webPage: WebPage = {
     fileName: `${lessonFileName(lesson)}.html`,
@@ -156,7 +158,7 @@ function ShareDialog({ lesson, work }: { readonly lesson: Lesson } & Pick<WebPag
       }
     >
       {sharing.isSensitive ? <Privacy {...sharing} /> : null}
-      <Link label={t('share.link')} fragment={fragment} webPage={webPage} note={t('share.holds')} />
+      <Link label={t('share.link')} title={title} fragment={fragment} webPage={webPage} note={t('share.holds')} />
       {hasNotes ? <CheckField label={t('share.notes')} checked={includesNotes} onChange={setIncludesNotes} /> : null}
       {lesson.parts.some(({ picture }) => picture) ? <p className="muted">{t('share.pictures')}</p> : null}
       {isRedacted ? <p>{t('share.fileWarning')}</p> : null}

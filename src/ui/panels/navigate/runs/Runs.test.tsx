@@ -42,3 +42,11 @@ it('keeps the row of a run that the browser refuses to delete, and says so', asy
   await screen.findByText(/refused to delete/)
   expect(screen.getAllByRole('listitem')).toHaveLength(1)
 })
+
+it('does not say that runs are saved if the browser blocks its storage', async () => {
+  const { app } = await renderInApp(<RunsWhenOpen />, { link: '#/s/playground?v=1' })
+  vi.spyOn(await app.opener.persistence.entries(), 'list').mockRejectedValue(new DOMException('', 'SecurityError'))
+  act(() => app.panels.setState({ dialog: { name: 'runs', about: null } }))
+  await screen.findByText(/storage is blocked or full/)
+  expect(screen.queryByText(/saved/)).toBeNull()
+})

@@ -55,8 +55,12 @@ export function Runs(): ReactNode {
   const { t } = useWords('runs')
   const { opener } = useApp()
   const [runs, setRuns] = useState<readonly WorkspaceSummary[] | null>(null) // Null until they are loaded.
+  const [isStoring, setStoring] = useState(true)
   useEffect(() => {
-    void opener.persistence.workspaceStore().then(async (workspaceStore) => setRuns(await workspaceStore.list()))
+    void opener.persistence.workspaceStore().then(async (workspaceStore) => {
+      setRuns(await workspaceStore.list())
+      setStoring(workspaceStore.isStoring)
+    })
   }, [opener])
   const [hasFailed, setFailed] = useState(false)
   const forget = async (id: string): Promise<void> => {
@@ -73,7 +77,8 @@ export function Runs(): ReactNode {
       setFailed(true)
     }
   }
-  const storedNote = runs?.length === 0 ? 'runs.none' : 'runs.note'
+  const savedNote = runs?.length === 0 ? 'runs.none' : 'runs.note'
+  const storedNote = isStoring ? savedNote : 'runs.notStored'
   return (
     <DialogFrame title={t('command.runs')} isStack>
       <p className="secondary">{t(STORES_WORK ? storedNote : 'runs.inMemory')}</p>

@@ -1,7 +1,8 @@
-/** Says which of the user's branches a link leaves out. A link has the current branch, and the one compared with it. */
+/** Says which versions a link has: the current branch, and the one compared with it or the one that was received. */
 import { parseFragment } from '#model/link/fragment.ts'
 import { runCommand } from '#store/commands/commands.ts'
 import { branchInComparison } from '#store/compare/comparing.ts'
+import { earlierVersionOf } from '#store/links/privacy.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import type { Session } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
@@ -12,6 +13,13 @@ interface OmittedBranchesProps {
   readonly session: Session
   /** Undefined while it is being created; null if it is too large. */
   readonly fragment: string | null | undefined
+}
+
+export function EarlierVersion({ session, fragment }: OmittedBranchesProps): ReactNode {
+  const { t } = useWords('share')
+  if (!fragment || !earlierVersionOf(session)) return null
+  const isIncluded = parseFragment(fragment)?.params['was'] !== undefined
+  return <p className="secondary">{t(isIncluded ? 'share.reply' : 'share.replyTooLarge')}</p>
 }
 
 export function OmittedBranches({ session, fragment }: OmittedBranchesProps): ReactNode {

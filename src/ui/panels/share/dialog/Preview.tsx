@@ -1,4 +1,4 @@
-/** The picture that Copy image copies. */
+/** The picture that Copy image copies, as a link to the page that the recipient gets. */
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react'
 import { imageUrl, type Picture } from '../../../pictures/picture.ts'
 import { usePagePicture } from '../../../pictures/usePagePicture.tsx'
@@ -7,7 +7,7 @@ import styles from './share.module.css'
 
 const TYPING_PAUSE_MS = 400
 
-export function Preview({ note }: { readonly note: string }): ReactNode {
+export function PreviewPicture({ note }: { readonly note: string }): ReactNode {
   const { t } = useWords('share')
   const { draw, renderer } = usePagePicture()
   const [picture, setPicture] = useState<Picture | null>()
@@ -22,13 +22,32 @@ export function Preview({ note }: { readonly note: string }): ReactNode {
       clearTimeout(timer)
     }
   }, [note])
-  if (picture === null) return null
   return (
-    <div className={styles.preview}>
+    <>
       {picture ? (
         <img src={imageUrl(picture)} alt={t('share.preview')} data-tall={picture.height > picture.width} />
       ) : null}
       {renderer}
+    </>
+  )
+}
+
+interface PreviewProps {
+  /** Undefined while it is being created; null if it is too large. */
+  readonly fragment: string | null | undefined
+  readonly children: ReactNode
+}
+
+export function Preview({ fragment, children }: PreviewProps): ReactNode {
+  const { t } = useWords('share')
+  return (
+    <div className={styles.preview}>
+      {children}
+      {fragment ? (
+        <a href={fragment} target="_blank" rel="noreferrer">
+          <span>{t('share.openPreview')}</span>
+        </a>
+      ) : null}
     </div>
   )
 }

@@ -23,16 +23,20 @@ export function useAddress() {
   return { pageUrl: sharedAddress(typed, location), typed, onType }
 }
 
+/** Warns that a link to this computer opens nowhere else. */
+export function LocalAddressNote({ pageUrl }: Pick<ReturnType<typeof useAddress>, 'pageUrl'>): ReactNode {
+  const { t } = useWords('share')
+  if (pageUrl === null || !isLocalAddress(pageUrl)) return null
+  return <p className="secondary">{t('address.local', { host: new URL(pageUrl).host })}</p>
+}
+
 export function PublicAddress({ pageUrl, typed, onType }: ReturnType<typeof useAddress>): ReactNode {
   const { t } = useWords('share')
   const id = useId()
   if (HAS_SHAREABLE_ADDRESS && !isLocalAddress(location.href)) return null
   const isInvalid = typed.trim() !== '' && parseAddress(typed) === null
   const isLocal = pageUrl === null || isLocalAddress(pageUrl)
-  const note =
-    pageUrl === null
-      ? t('address.none')
-      : t(isLocal ? 'address.local' : 'address.public', { host: new URL(pageUrl).host })
+  const note = isLocal ? t('address.none') : t('address.public', { host: new URL(pageUrl).host })
   return (
     <div className={styles.address} data-local={isLocal}>
       <p id={id} aria-live="polite">

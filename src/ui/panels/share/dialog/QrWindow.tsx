@@ -9,7 +9,7 @@ import { useApp, useWords } from '../../../widgets/context.ts'
 import { MAX_QR_LENGTH, Qr } from '../../../widgets/Qr.tsx'
 import { useResolved } from '../../../widgets/useResolved.ts'
 import { useSize } from '../../../widgets/useSize.ts'
-import { PublicAddress, useAddress } from './PublicAddress.tsx'
+import { LocalAddressNote, PublicAddress, useAddress } from './PublicAddress.tsx'
 import styles from './qrWindow.module.css'
 
 /** Nobody types a longer address. */
@@ -62,6 +62,7 @@ export function QrDialog(): ReactNode {
   const link = pageUrl === null ? undefined : suffix && pageUrl + suffix
   return (
     <QrWindow link={link} onClose={() => closeDialog(panels)}>
+      <LocalAddressNote {...address} />
       {needsAddress ? <PublicAddress {...address} /> : null}
     </QrWindow>
   )

@@ -12,9 +12,10 @@ interface SaveWebPageProps {
   readonly isPrimary?: boolean
   /** Whether it is not known yet if there is something to share, as while the editor checks a lesson. */
   readonly isWaiting?: boolean
+  readonly onSaved?: (() => void) | undefined
 }
 
-export function SaveWebPage({ label, createPage, isPrimary, isWaiting }: SaveWebPageProps): ReactNode {
+export function SaveWebPage({ label, createPage, isPrimary, isWaiting, onSaved }: SaveWebPageProps): ReactNode {
   const { store } = useApp()
   const { maybe } = useWords('share')
   const [status, setStatus] = useState<SaveResult | 'saving' | null>(null)
@@ -25,7 +26,10 @@ export function SaveWebPage({ label, createPage, isPrimary, isWaiting }: SaveWeb
     const page = createPage()
     setName(page.fileName)
     setStatus('saving')
-    void saveWebPage(store, page).then(setStatus)
+    void saveWebPage(store, page).then((result) => {
+      setStatus(result)
+      if (result === 'saved') onSaved?.()
+    })
   }
   return (
     <>

@@ -42,10 +42,10 @@ it.each([
   expect(fileName(title)).toBe(name)
 })
 
-it('names a saved page after its headline', () => {
+it('names a saved page after its title', () => {
   const { app } = nearApp()
   app.intents.openDocument(FIRST_APP, { name: '', base: null })
-  const page = runAsWebPage(app, app.store.getState(), null, false, { headline: '/db was down for 82 s' })
+  const page = runAsWebPage(app, app.store.getState(), null, false, { title: '/db was down for 82 s' })
   expect(page.fileName).toBe('db-was-down-for-82-s.html')
 })
 
