@@ -7,6 +7,8 @@ import { expect, test } from '../test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
+const CONCLUSION = 'In “Crash agent-1’s process”, /my-app has 0 of 1 instance running instead of 1'
+
 /** A branch in which the agent crashes just when the master sends it the task. The cursor is at that moment. */
 async function crashedBranch(mesoscope: Mesoscope): Promise<void> {
   await mesoscope.open()
@@ -48,7 +50,7 @@ test.describe('comparing two branches', () => {
     page,
   }) => {
     const compare = await openComparison(mesoscope)
-    await expect(compare.outcomes.getByRole('heading')).toHaveText('/my-app is running only in “Before”')
+    await expect(compare.outcomes.getByRole('heading')).toHaveText(CONCLUSION)
     await expect(compare.outcomes).not.toContainText(/agent-1 is down|one more action/)
     await expect(compare.outcomes.locator('[data-cause]').first()).toContainText('agent-1')
     await expect(compare.region.locator('[data-marked]')).toHaveCount(0)
@@ -71,7 +73,7 @@ test.describe('comparing two branches', () => {
     await expect(compare.difference).toContainText('Difference 2 of')
     await page.keyboard.press('K')
     await expect(compare.difference).toContainText('Difference 1 of')
-    await expect(compare.outcomes.getByRole('heading')).toHaveText('/my-app is running only in “Before”')
+    await expect(compare.outcomes.getByRole('heading')).toHaveText(CONCLUSION)
     await page.keyboard.press('Escape')
     await expect(compare.region).toBeHidden()
     await expect(page.locator('[data-diagram]')).toBeVisible()
@@ -155,10 +157,9 @@ test.describe('comparing two branches', () => {
     await elsewhere.page.goto(page.url())
     await elsewhere.ready()
     const again = new ComparePage(elsewhere)
-    // A link has the name of a branch, but not its origin.
-    await expect(again.side('left', 'After step 6: Crash agent-1’s…')).toBeVisible()
+    await expect(again.side('left', 'Crash agent-1’s process')).toBeVisible()
     await expect(again.side('right', 'Before')).toBeVisible()
-    await expect(again.region).toContainText('only in “Before”')
+    await expect(again.outcomes.getByRole('heading')).toHaveText(CONCLUSION)
     await elsewhere.page.context().close()
 
     // Back closes the comparison, and Forward opens it again.
@@ -168,7 +169,7 @@ test.describe('comparing two branches', () => {
     await page.goForward()
     await compare.button('swap').click()
     await expect(compare.side('left', 'Before')).toBeVisible()
-    await expect(compare.region).toContainText('only in “Before”')
+    await expect(compare.region).toContainText('In “Before”, /my-app has 1 of 1 instance running instead of 0')
     expect((await mesoscope.state()).scenario).toBe('first-app')
 
     // A third branch gives a choice of the other side.
@@ -188,7 +189,7 @@ test.describe('comparing two branches', () => {
     await expect(compare.region).toBeHidden()
     await crashAgent(mesoscope)
     await page.keyboard.press('c')
-    await expect(compare.region).toContainText(/只在“.+”中运行/)
+    await expect(compare.region).toContainText(/在“.+”中，\/my-app/)
     expect(await violations(page)).toEqual([])
   })
 })

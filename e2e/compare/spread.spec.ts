@@ -47,7 +47,9 @@ for (const [name, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE }))
       await screen.look('the replay', [impact, costs, overview.experiment('Compare with before')])
 
       await choose('Compare with before')
-      await expect(compare.outcomes.getByRole('heading')).toHaveText(/^\/web was down only in “Before”, for [\d.]+ s$/)
+      await expect(compare.outcomes.getByRole('heading')).toHaveText(
+        /, \/web is never down; in “Before”, it is down for [\d.]+\ss$/,
+      )
       const figures = compare.outcomes.locator('[data-figures="/web"]')
       const cellsOf = (label: string) => figures.filter({ hasText: label }).getByRole('definition')
       await expect(cellsOf(compare.word('figure.serving'))).toHaveCount(0)

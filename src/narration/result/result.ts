@@ -15,6 +15,7 @@ import type { Scan } from '../chapters/scan/scan.ts'
 import type { Formats } from '../text/whyText.ts'
 import type { TraceMoment } from '#facts/trace/moment.ts'
 import { stretchesOf, waitCauseAt } from '#facts/waits/waits.ts'
+import { appFigures } from './appFigures.ts'
 import { afterText, changeOf, chapterOfAction, isPartOf } from './change.ts'
 import { awaitedCheckIntervalMs } from './checkInterval.ts'
 import type { Context, Lead } from './context.ts'
@@ -166,6 +167,7 @@ function resultOf(context: Context, shown: Chapter): Result {
       chapterToOpen(scan, chapters, period, lead.subject, open),
     after: changeText(context, impacts, open),
     verdictOn: (app: Workload) => verdictOn(app, now, lead, impacts),
+    figuresOn: appFigures(context, lead, impacts),
   }
   const others = once(() => otherApps(context, impacts, lead))
   const shownLead = once(() => (result.isCrowded ? briefLead(context, lead, interrupted) : lead))

@@ -4,6 +4,7 @@ import type { UserAction, Workload } from '#facts/history/types.ts'
 import type { InterruptedLaunch } from '../pauses/interruptedLaunch.ts'
 import type { Chapter } from '../chapters/chapter.ts'
 import type { Owner } from '#facts/trace/owners.ts'
+import type { AppFigures } from './appFigures.ts'
 import type { Measure } from './measure.ts'
 import type { Period } from './period.ts'
 import type { Phase } from './phases.ts'
@@ -77,6 +78,8 @@ export interface Result extends Blame {
   readonly after: string
   readonly headline: string
   readonly verdictOn: (app: Workload) => Verdict
+  /** Leaves out what was over before `sinceMs`. */
+  readonly figuresOn: (app: Workload, sinceMs?: number) => AppFigures
   /** Set if the headline is about an app's lost service. */
   readonly affected: AffectedApp | null
   readonly isTrouble: boolean

@@ -36,7 +36,7 @@ it('drains a host instead of powering it off, and compares both branches as far 
   expect((await user.suggestions()).map(({ label }) => label)).toContain('Compare with before')
   startComparison(user.app, 'b0')
   expect(user.read()[1]).toMatch(/^\/web \[Down: [^\]]+\]$/)
-  expect(user.read()[0]).toMatch(/longer in “Power off agent-1”$/)
+  expect(user.read()[0]).toMatch(/^In “Drain agent-1”, \/web is down for [\d.]+\ss instead of 86\ss$/)
   expect(user.read().join()).not.toContain('agent-1 is')
   expect(user.at()).toBeGreaterThanOrEqual(user.seenMs)
 })
@@ -49,7 +49,9 @@ it('names a compared branch by what differs, not by a setting that both sides sh
   for (const atMs of [30_000, 15_000]) user.app.playback.seekTime(atMs)
   await user.act(DRAIN)
   startComparison(user.app, id)
-  expect(user.read()[0]).toMatch(/longer in “Power off agent-1”$/)
+  const { branches, current } = user.app.store.getState()
+  const names = sideNames(WORDS, branches, { left: current, right: id }, (one) => branches[one].name)
+  expect(names).toEqual({ left: 'Drain agent-1', right: 'Power off agent-1' })
 })
 
 it('names two runs with the same action by its times', async () => {

@@ -1,15 +1,12 @@
 /** A user who reads the caption and follows its suggestions, below the browser. */
 import { forBothSides } from '#views/compare/chapters.ts'
-import { editsBetween } from '#views/compare/edits.ts'
 import { compareResults } from '#views/compare/incidents.ts'
-import { compareOutcomes } from '#views/compare/outcomes.ts'
 import { describedApp, suggestionsAt } from '#narration/suggestions/experiments.ts'
 import { showsSummary } from '#views/moment/summary.ts'
 import { replayToTest } from '#narration/suggestions/replays.ts'
 import { resultLines } from '#narration/result/resultText.fixture.ts'
 import { DEFAULT_VIEW } from '#facts/settings/view.ts'
 import { replayExperiments } from '#features/whatIf/ui/replays.ts'
-import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { simulateComparedBranch } from '#store/compare/comparedRun.ts'
 import { simulatedEndMs, watchComparisonEnd } from '#store/compare/comparisonEnd.ts'
 import { momentOf } from '#store/playback/moment.ts'
@@ -47,15 +44,13 @@ function comparisonLines({ app, work }): readonly string[] {
   const { branches } = app.store.getState()
   const nameOf = (id: string): string => (branches[id].parent ? branches[id].name : WORDS.t('branch.main'))
   const words = compareWords(WORDS.with('compare'), sideNames(WORDS, branches, { left, right }, nameOf))
-  const outcomes = compareOutcomes(runs, identicalUntilMs(runs.left.document, runs.right.document))
-  const edits = editsBetween(runs.left.document, runs.right.document)
-  const { causes, subjects } = compareResults(runs, edits, { ...DEFAULT_VIEW, figure: 'overview' }, WORDS)
+  const { outcomes, causes, subjects } = compareResults(runs, { ...DEFAULT_VIEW, figure: 'overview' }, WORDS)
   const { headline, paragraphs } = summaryOf(words, runs, outcomes, subjects)
   const tables = outcomes.workloads.map((one) => {
     const rows = figureRows(words, one).map((row) => `[${row.label}: ${row.left.text} | ${row.right.text}]`)
     return `${one.name} ${rows.join(' ')}`
   })
-  return [headline, ...tables, ...Object.values(causes ?? {}), ...paragraphs]
+  return [headline, ...tables, ...Object.values(causes ?? {}).filter(Boolean), ...paragraphs]
 }
 
 export async function userOf(scenarioId = 'playground') {

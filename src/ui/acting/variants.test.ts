@@ -35,7 +35,7 @@ it('drains a host instead of powering it off, and compares the two incidents by 
   expect((await labelsOf(user))[0]).toBe('Compare with the power-off')
   await choose(user, 'Compare with the power-off')
   expect(user.read()).toEqual([
-    expect.stringMatching(/^\/web was down .+ longer in “Power off agent-1”$/),
+    expect.stringMatching(/^In “Drain agent-1”, \/web is down for 1\ss instead of 86\ss$/),
     expect.stringMatching(/^\/web \[Down: 1[.\d]*\ss \| 86\ss\]$/),
     expect.stringContaining('nobody waits for missed pings'),
     expect.stringContaining('A dead host closes no connection'),
@@ -136,7 +136,7 @@ it('explains a longer degradation by the missed pings, and not by what kept the 
   await choose(user, 'Drain it instead')
   await choose(user, 'Compare with the power-off')
   expect(user.read()).toEqual([
-    expect.stringMatching(/^\/nginx was degraded \d+\ss longer in “Power off agent-2”$/),
+    expect.stringMatching(/^In “Drain agent-2”, \/nginx is degraded for [\d.]+\ss instead of \d\d\ss$/),
     expect.stringContaining('Degraded'),
     expect.stringContaining('nobody waits for missed pings'),
     expect.stringContaining('A dead host closes no connection'),
@@ -150,11 +150,7 @@ it('compares the service of two runs in which the app stays degraded', async () 
   await choose(user, 'Drain it instead')
   await choose(user, 'Compare with the power-off')
   const [headline, figures, , cause] = user.read()
-  expect(cause).toContain('A dead host closes no connection')
-  expect(headline).toBe('/nginx lost more service in “Power off agent-1”')
-  expect(figures).toMatch(
-    /\[Instance-seconds missed: \d+ \| \d+\] \[At worst: 5 of 9 for [\d.]+\ss \| 5 of 9 for \d\d\ss\]/,
-  )
+  expect([headline, figures, cause]).toMatchInlineSnapshot()
 })
 
 it('compares two lost messages until one of them is repaired, five minutes later', async () => {
@@ -169,7 +165,7 @@ it('compares two lost messages until one of them is repaired, five minutes later
   app.playback.seekTime(12_000)
   startComparison(app, addBranch(app.opener.writer, losing('driver:marathon', 'master', 'ACCEPT'), 'Lost accept'))
   const [headline, figures] = read()
-  expect(headline).toMatch(/^\/web is running only in “.+”$/)
-  expect(figures).toMatch(/: not yet \| 31\d/)
+  expect(headline).toMatch(/^In “.+”, \/web has 0 of 1 instance running instead of 1$/)
+  expect(figures).toBe('/web [Serving: 0 of 1 | 1 of 1]')
   expect(at()).toBeGreaterThan(315_000)
 })

@@ -1,12 +1,9 @@
 /** The contest of a compared run. Short tasks make its counts wobble, so it is compared by its typical split. */
 import { contestOf } from '#narration/contest/contest.ts'
 import { splitAt } from '#narration/contest/split.ts'
-import { sharesText, standingsOf } from '#narration/contest/standings.ts'
 import type { Workload } from '#facts/history/types.ts'
 import { historiesOf } from '#narration/chapters/facts.ts'
 import { scanOf } from '#narration/chapters/overview.ts'
-import { Phrases } from '#narration/text/phrases.ts'
-import type { Formats } from '#narration/text/whyText.ts'
 import type { TraceMoment } from '#facts/trace/moment.ts'
 
 /** The split of the last phase, as its result states it. */
@@ -15,7 +12,7 @@ function lastSplitOf({ trace, scenario, ordinal: end }: TraceMoment) {
   const phase = contestOf(scan)?.phases.findLast(({ visibleFromOrdinal }) => visibleFromOrdinal <= end)
   if (!phase) return null
   const ordinal = Math.min(end, phase.end - 1, phase.plan().resultOrdinal ?? Infinity)
-  return { scan, ordinal, teams: phase.teams, split: splitAt(scan, phase, ordinal) }
+  return { teams: phase.teams, split: splitAt(scan, phase, ordinal) }
 }
 
 /** Null unless the workload is the job of a team whose tasks keep ending. */
@@ -23,10 +20,4 @@ export function typicalTasksOf(run: TraceMoment, workload: Workload): number | n
   const last = workload.kind === 'job' ? lastSplitOf(run) : null
   if (!last?.split.isMedian) return null
   return last.split.tasks[last.teams.findIndex((team) => historiesOf(team.workload)[0] === workload)] ?? null
-}
-
-/** The dominant shares and weights behind the split. */
-export function causeOfSplit(run: TraceMoment, words: Formats): string {
-  const last = lastSplitOf(run)
-  return last ? sharesText(new Phrases(words), standingsOf(last.scan, last.teams, last.split, last.ordinal)) : ''
 }

@@ -1,25 +1,23 @@
 /**
- * Compares how two runs (the sides `left` and `right`) end. It covers each workload (an app, pod or job) and each
- * component (such as an agent). A run's history has their states over time as lists of steps, one for each change.
- * `stepAt` returns the step in force at an ordinal, which is the index of a trace record.
+ * Compares two runs (the sides `left` and `right`): each workload (an app, pod or job), and each component (such as an
+ * agent). The state is that at the end of the comparison. All durations and losses come from the run's result.
  */
-import type { ServicePeriod } from '#model/service.ts'
 import { sameJson } from '#base/json.ts'
-import { sort } from 'd3'
+import { min, sort } from 'd3'
 import { isDrained } from '#narration/cluster/agents.ts'
 import { historyOf } from '#facts/history/history.ts'
-import { lacksInstances, type Level, serviceIn, serviceSince, type ServiceSummary } from '#facts/history/service.ts'
-import { serviceDifferences } from '#facts/history/serviceDifference.ts'
+import { serviceAt, serviceIn, summarize } from '#facts/history/service.ts'
 import {
   failureAt,
   statesAt,
   stepAt,
-  stepsUntil,
   tasksUntil,
   troubledComponentsUntil,
   workloadsUntil,
 } from '#facts/history/steps.ts'
-import { lostPeriods } from '#facts/history/lostPeriods.ts'
+import { keepsFailing } from '#facts/why/relaunching.ts'
+import { type AppFigures, NO_FIGURES } from '#narration/result/appFigures.ts'
+import type { Result } from '#narration/result/types.ts'
 import { frameworkName } from '#narration/text/names.ts'
 import { appName } from '#facts/trace/appName.ts'
 import type { ComponentState, InstanceCounts, Workload } from '#facts/history/types.ts'
@@ -27,21 +25,13 @@ import type { TraceMoment } from '#facts/trace/moment.ts'
 import { type Both, forBothSides, SIDES } from './chapters.ts'
 import { typicalTasksOf } from './contest.ts'
 
-export interface WorkloadOutcome {
+export interface WorkloadOutcome extends AppFigures {
   readonly workload: Workload
   /** What the master believes. */
   readonly counts: InstanceCounts
-  /** Start and end of the last period in which the master counted too few instances; the end is null if it lasts. */
-  readonly shortfallFromMs: number
-  readonly shortfallUntilMs: number | null
-  /** When the instance that ended that period really began to serve, which is earlier if its update was held up. */
-  readonly completeSinceMs: number | null
-  /** Whether that period is the wait for its first start. */
-  readonly isFirstShortfall: boolean
-  /** The next three fields count only from the time at which the runs diverge. */
-  readonly service: ServiceSummary
-  readonly periods: readonly ServicePeriod[]
-  /** Number of tasks with an unplanned end. */
+  readonly serving: number
+  readonly isLooping: boolean
+  /** The number of tasks with an unplanned end since the runs diverged. */
   readonly failures: number
   readonly version: number
   /** In a contest of short tasks, how many it typically runs. */
@@ -52,26 +42,24 @@ export interface WorkloadOutcome {
 
 /**
  * The ways in which a workload can differ, the most important first. `presence`: it exists in one run only.
- * `unconfirmed`: instances that count as running, but are cut off or dead. `down` and `missing`: the total times
- * in `service`. `time`: the end of a shortfall that both runs have. `report`: when the master learned of that end.
- * `lowest`, `missed`, `falls` and `firstFall` are the other figures of `ServiceSummary`.
+ * `unconfirmed`: instances that count as running, but are cut off or dead. `unreported`: the opposite.
  */
 const KINDS = [
   'presence',
   'running',
   'down',
   'split',
+  'duplicates',
   'wanted',
   'unconfirmed',
   'version',
-  'missing',
+  'degraded',
   'lowest',
-  'missed',
-  'time',
-  'falls',
-  'firstFall',
+  'launch',
+  'upgrade',
+  'peak',
+  'unreported',
   'failures',
-  'report',
   'agents',
 ] as const
 export type DifferenceKind = (typeof KINDS)[number]
@@ -80,6 +68,8 @@ export type DifferenceKind = (typeof KINDS)[number]
 export interface WorkloadComparison extends Both<WorkloadOutcome | null> {
   readonly workload: Workload
   readonly name: string
+  /** Set if the figures leave out a loss of service before this time. */
+  readonly sinceMs: number | null
   /** The most important difference; null if there is none. */
   readonly mainDifference: DifferenceKind | null
 }
@@ -95,29 +85,22 @@ export interface Outcomes {
   readonly components: readonly ComponentComparison[]
 }
 
-/** Runs that reach the wanted count less than this apart count as equally fast. */
+/** Times that are less than this apart count as equal, because each message has a random latency. */
 export const SAME_TIME_MS = 500
 
-/** `divergesAtMs`: the runs are identical before this time. */
-export function compareOutcomes(moments: Both<TraceMoment>, divergesAtMs: number): Outcomes {
-  const sharedEndMs = Math.min(moments.left.at, moments.right.at)
+/** The state at the end, without the figures of a result. The runs are identical before `divergesAtMs`. */
+export function compareEnds(moments: Both<TraceMoment>, divergesAtMs: number): Outcomes {
   const histories = forBothSides((side) => historyOf(moments[side]))
   const workloadsOfBoth = SIDES.flatMap((side) => workloadsUntil(histories[side], moments[side].ordinal))
   const distinct = new Map(workloadsOfBoth.map((workload) => [`${workload.framework} ${workload.id}`, workload]))
   const workloads = [...distinct.values()].flatMap((workload): WorkloadComparison[] => {
-    const inRuns = forBothSides((side) => histories[side].workload(workload.id, workload.framework))
-    // One run may end earlier, which says nothing about a trouble that lasts in both.
-    const lastsInBoth = SIDES.every((side) => inRuns[side] && lacksInstances(inRuns[side], moments[side].ordinal))
     const sides = forBothSides((side) => {
-      const inThisRun = inRuns[side]
-      const run = lastsInBoth ? { ...moments[side], at: sharedEndMs } : moments[side]
-      return inThisRun ? outcomeOf(run, inThisRun, divergesAtMs) : null
+      const inThisRun = histories[side].workload(workload.id, workload.framework)
+      return inThisRun ? endOf(moments[side], inThisRun, divergesAtMs) : null
     })
     const name = nameInBoth(moments, workload)
-    return sides.left || sides.right ? [{ ...sides, workload, name, mainDifference: findMainDifference(sides) }] : []
+    return sides.left || sides.right ? [{ ...sides, workload, name, sinceMs: null, mainDifference: null }] : []
   })
-  const rank = ({ mainDifference }: WorkloadComparison): number =>
-    mainDifference ? KINDS.indexOf(mainDifference) : KINDS.length
   const componentsOfBoth = SIDES.flatMap((side) => troubledComponentsUntil(histories[side], moments[side].ordinal))
   const components = [...new Set(componentsOfBoth.map(({ id }) => id))].map((id) => ({
     id,
@@ -128,15 +111,40 @@ export function compareOutcomes(moments: Both<TraceMoment>, divergesAtMs: number
       return states.includes('removed') ? (['removed'] as const) : states
     }),
   }))
-  return {
-    workloads: sort(
-      workloads,
-      rank,
-      (one) => -serviceGapMs(one, 'downMs'),
-      (one) => -serviceGapMs(one, 'shortMs'),
-    ),
-    components: components.filter(({ left, right }) => left[0] !== right[0]),
-  }
+  return { workloads, components: components.filter(({ left, right }) => left[0] !== right[0]) }
+}
+
+const rankOf = (kind: DifferenceKind | null): number => (kind ? KINDS.indexOf(kind) : KINDS.length)
+
+/** Adds the figures of a pair of results, from `sinceMs` on, and finds how each workload differs. */
+export function withResults(ends: Outcomes, results: Both<Result | null>, sinceMs: number): Outcomes {
+  const workloads = ends.workloads.map((app): WorkloadComparison => {
+    const sides = forBothSides((side) => {
+      const end = app[side]
+      return end && { ...end, ...results[side]?.figuresOn(end.workload, sinceMs) }
+    })
+    const omitsLoss = SIDES.some((side) => {
+      const { workload, impact } = sides[side] ?? {}
+      const untilMs = Math.min(sinceMs, impact?.fromMs ?? Infinity)
+      return workload && summarize(serviceIn([workload], 0, untilMs)).shortMs > 0
+    })
+    return { ...app, ...sides, sinceMs: omitsLoss ? sinceMs : null, mainDifference: findMainDifference(sides) }
+  })
+  const gapMs = ({ left, right }: WorkloadComparison, key: 'downMs' | 'shortMs'): number =>
+    Math.abs((left?.impact?.[key] ?? 0) - (right?.impact?.[key] ?? 0))
+  const sorted = sort(
+    workloads,
+    (app) => rankOf(app.mainDifference),
+    (app) => -gapMs(app, 'downMs'),
+    (app) => -gapMs(app, 'shortMs'),
+  )
+  return { ...ends, workloads: sorted }
+}
+
+/** The lower it is, the more the figures of the results differ. */
+export function rankOfResults({ workloads }: Outcomes): number {
+  const kinds = workloads.flatMap(({ left, right }) => (left && right ? differencesOfFigures(left, right) : []))
+  return min(kinds, rankOf) ?? KINDS.length
 }
 
 /** An id may be ambiguous in only one of the runs. */
@@ -145,39 +153,22 @@ function nameInBoth(moments: Both<TraceMoment>, { id, framework }: Workload): st
   return SIDES.map((side) => appName(moments[side].scenario, framework, id)).find((name) => name !== id) ?? id
 }
 
-function serviceGapMs({ left, right }: WorkloadComparison, key: 'downMs' | 'shortMs'): number {
-  return left && right ? Math.abs(left.service[key] - right.service[key]) : 0
-}
-
-function outcomeOf(run: TraceMoment, workload: Workload, fromMs: number): WorkloadOutcome | null {
-  const { ordinal, at } = run
-  const steps = stepsUntil(workload.counts, ordinal)
-  const counts = steps.at(-1)
+function endOf(run: TraceMoment, workload: Workload, fromMs: number): WorkloadOutcome | null {
+  const { ordinal } = run
+  const counts = stepAt(workload.counts, ordinal)
   // A deleted app has no outcome, whereas a job keeps its outcome after it has finished.
   if (!counts || (counts.presence === 'gone' && workload.kind !== 'job')) return null
-  const hasShortfall = ({ running, wanted }: InstanceCounts): boolean => running < wanted
-  // With 3 wanted and 3, 1, 2, 3 running, the shortfall covers steps 1 and 2, and ends at the time of step 3.
-  // Without any shortfall, both searches give -1, so it starts and ends at step 0.
-  const lastShortfallIndex = steps.findLastIndex(hasShortfall)
-  const shortfallStartIndex = steps.findLastIndex((step, i) => i < lastShortfallIndex && !hasShortfall(step)) + 1
   const tasks = tasksUntil(workload, ordinal)
-  const known = steps[lastShortfallIndex + 1]
-  const [shortfallFromMs, shortfallUntilMs] = [(steps[shortfallStartIndex] as InstanceCounts).atMs, known?.atMs ?? null]
   const live = tasks.filter(({ steps }) => {
     const state = stepAt(steps, ordinal)?.state
     return state !== 'ended' && state !== 'unreachable'
   })
   return {
+    ...NO_FIGURES,
     workload,
     counts,
-    shortfallFromMs,
-    shortfallUntilMs,
-    completeSinceMs: known
-      ? (lastGainMs(serviceIn([workload], shortfallFromMs, known.atMs, known.ordinal)) ?? known.atMs)
-      : null,
-    isFirstShortfall: shortfallStartIndex === steps.findIndex(hasShortfall),
-    service: serviceSince(workload, fromMs, { ordinal, at }),
-    periods: lostPeriods(serviceIn([workload], 0, at, ordinal)).filter(({ toMs }) => (toMs ?? Infinity) > fromMs),
+    serving: serviceAt(workload, ordinal),
+    isLooping: keepsFailing(run, workload),
     failures: tasks.filter((task) => (failureAt(task, ordinal)?.atMs ?? -1) >= fromMs).length,
     version: stepAt(workload.versions, ordinal)?.number ?? 1,
     typicalTasks: typicalTasksOf(run, workload),
@@ -185,39 +176,54 @@ function outcomeOf(run: TraceMoment, workload: Workload, fromMs: number): Worklo
   }
 }
 
-/** When the last instance began to serve. */
-function lastGainMs(levels: readonly Level[]): number | undefined {
-  return levels.findLast(({ serving }, k) => serving > (levels[k - 1]?.serving ?? Infinity))?.fromMs
+/** Each result has its own moment, so the length of a trouble that lasts says nothing. It counts as Infinity. */
+export function lossTimes({ impact }: AppFigures) {
+  if (!impact) return { downMs: 0, degradedMs: 0, lowestMs: 0 }
+  const last = impact.periods.at(-1)
+  return {
+    downMs: impact.severity === 'isDown' ? Infinity : impact.downMs,
+    degradedMs: impact.isOpen ? Infinity : impact.shortMs,
+    lowestMs: impact.isOpen && last?.serving === impact.lowest.serving ? Infinity : impact.fewestMs,
+  }
 }
+
+function areApart(a: number | null | undefined, b: number | null | undefined): boolean {
+  return typeof a === 'number' && typeof b === 'number' && Math.abs(a - b) >= SAME_TIME_MS
+}
+
+export function differencesOfFigures(left: AppFigures, right: AppFigures): readonly DifferenceKind[] {
+  const ours = lossTimes(left)
+  const theirs = lossTimes(right)
+  const differs: Partial<Record<DifferenceKind, boolean | null>> = {
+    down: areApart(ours.downMs, theirs.downMs),
+    duplicates: left.duplicates !== right.duplicates,
+    degraded: areApart(ours.degradedMs, theirs.degradedMs),
+    lowest: left.impact?.lowest.serving !== right.impact?.lowest.serving || areApart(ours.lowestMs, theirs.lowestMs),
+    launch: areApart(left.launchMs, right.launchMs),
+    upgrade: areApart(left.upgrade?.tookMs, right.upgrade?.tookMs),
+    peak: left.upgrade && right.upgrade && left.upgrade.peak !== right.upgrade.peak,
+  }
+  return KINDS.filter((kind) => differs[kind])
+}
+
+export const unreportedOf = ({ serving, counts }: WorkloadOutcome): number =>
+  Math.max(0, Math.min(serving, counts.wanted) - counts.running)
 
 function findMainDifference({ left, right }: Both<WorkloadOutcome | null>): DifferenceKind | null {
   if (!left || !right) return 'presence'
   if (left.typicalTasks !== null && right.typicalTasks !== null)
     return left.typicalTasks === right.typicalTasks ? null : 'split'
-  const areApart = (a: number | null, b: number | null): boolean =>
-    a !== null && b !== null && Math.abs(a - b) >= SAME_TIME_MS
-  const isSameWait =
-    (left.isFirstShortfall && right.isFirstShortfall) || !areApart(left.shortfallFromMs, right.shortfallFromMs)
-  const isLater = isSameWait && areApart(left.completeSinceMs, right.completeSinceMs)
-  const figures = new Set(serviceDifferences(left.service, right.service).map(({ figure }) => figure))
+  // The counts of a crash loop depend on the instant.
+  if (left.isLooping && right.isLooping) return left.failures === right.failures ? null : 'failures'
+  const figures = differencesOfFigures(left, right)
   const differs: Partial<Record<DifferenceKind, boolean>> = {
-    // A job has no wanted count in its service.
-    running:
-      Math.min(left.service.serving, left.counts.wanted) !== Math.min(right.service.serving, right.counts.wanted),
-    down: figures.has('downMs'),
-    missing: figures.has('shortMs'),
-    lowest: figures.has('lowest'),
-    // A later launch misses instances too, but its time says more.
-    missed: figures.has('missedInstanceMs') && !isLater,
-    falls: figures.has('falls'),
-    firstFall: figures.has('firstFallMs'),
+    running: Math.min(left.serving, left.counts.wanted) !== Math.min(right.serving, right.counts.wanted),
     wanted: left.counts.wanted !== right.counts.wanted,
     unconfirmed: left.counts.unconfirmed !== right.counts.unconfirmed,
     version: left.version !== right.version,
+    unreported: unreportedOf(left) !== unreportedOf(right),
     failures: left.failures !== right.failures,
-    time: isLater,
-    report: isSameWait && areApart(left.shortfallUntilMs ?? 0, right.shortfallUntilMs ?? 0),
     agents: !sameJson(left.agents, right.agents),
   }
-  return KINDS.find((kind) => differs[kind]) ?? null
+  return KINDS.find((kind) => differs[kind] ?? figures.includes(kind)) ?? null
 }

@@ -21,6 +21,8 @@ export function Figures({ app: { workload, name }, rows, isLeading }: FiguresPro
   const color = useOwnerColor()(workloadOwner(workload))
   return rows.map((row) => {
     const largest = Math.max(1, row.left.size, row.right.size)
+    // Beside a trouble that lasts, one that has ended takes half the bar.
+    const shareOf = (size: number): number => (size === largest ? 1 : largest === Infinity ? 0.5 : size / largest)
     return (
       <figure key={row.label} className={styles.figure} data-figures={workload.id} data-leading={isLeading}>
         <figcaption>
@@ -33,7 +35,7 @@ export function Figures({ app: { workload, name }, rows, isLeading }: FiguresPro
               <dt>{names[side]}</dt>
               <dd>
                 <b>{row[side].text}</b>
-                <span>{row[side].size > 0 && <i style={{ width: `${(100 * row[side].size) / largest}%` }} />}</span>
+                <span>{row[side].size > 0 && <i style={{ width: `${100 * shareOf(row[side].size)}%` }} />}</span>
               </dd>
             </div>
           ))}

@@ -2,8 +2,8 @@ import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { agents, LOSE_UPDATE, marathonRun, submit } from '#views/compare/compare.fixture.ts'
-import { compareOutcomes } from '#views/compare/outcomes.ts'
-import { identicalUntilMs } from '#model/scenario/edit.ts'
+import { compareResults } from '#views/compare/incidents.ts'
+import { DEFAULT_VIEW } from '#facts/settings/view.ts'
 import { compareWithout } from '#store/compare/without.ts'
 import { withDcosTimeouts } from '#model/settings/dcosTimeouts.ts'
 import { expect, it } from 'vitest'
@@ -18,18 +18,18 @@ const ENGLISH = compareWords(makeWords('en', en).with('compare'), NAMES)
 
 type Run = ReturnType<typeof marathonRun>
 
+const outcomesOf = (left: Run, right: Run) =>
+  compareResults({ left, right }, DEFAULT_VIEW, makeWords('en', en)).outcomes
+const plainText = (text: string): string => text.replaceAll('\u00a0', ' ')
+
 function told(left: Run, right: Run, words = ENGLISH): readonly string[] {
-  const { headline, paragraphs } = summaryOf(
-    words,
-    { left, right },
-    compareOutcomes({ left, right }, identicalUntilMs(left.document, right.document)),
-  )
-  return [headline, ...paragraphs, editText(words, { left, right })]
+  const { headline, paragraphs } = summaryOf(words, { left, right }, outcomesOf(left, right))
+  return [headline, ...paragraphs, editText(words, { left, right })].map(plainText)
 }
 
 function figures(left: Run, right: Run) {
-  const [first] = compareOutcomes({ left, right }, identicalUntilMs(left.document, right.document)).workloads
-  return figureRows(ENGLISH, first).map((row) => [row.label, row.left.text, row.right.text])
+  const [first] = outcomesOf(left, right).workloads
+  return figureRows(ENGLISH, first).map((row) => [row.label, row.left.text, row.right.text].map(plainText))
 }
 
 const plain = marathonRun()
@@ -38,17 +38,19 @@ it('says that an app runs in one branch, and why it waits in the other', () => {
   const big = [submit(12_000, { id: '/big', cpus: 6, instances: 2 })]
   const runs = [marathonRun(big, { agents: agents(13) }), marathonRun(big)] as const
   expect(told(...runs)).toEqual([
-    '/big is running only in “mine”',
+    'In “mine”, /big has 2 of 2 instances running instead of 0',
     expect.stringMatching(/^\/big is waiting in “main”: .*6 CPUs/),
     '/web is the same in both.',
     'agent-1: 13 CPUs in “mine”, 4 CPUs in “main”.',
   ])
-  expect(told(...runs, compareWords(makeWords('zh', zh).with('compare'), NAMES))[0]).toBe('/big 只在“mine”中运行')
+  expect(told(...runs, compareWords(makeWords('zh', zh).with('compare'), NAMES))[0]).toBe(
+    '在“mine”中，/big 的 2 个实例中，运行数为 2，而不是 0',
+  )
 })
 
-it('says that a lost update delays the news of an app, not the app', () => {
+it('gives the launch times of the results after a lost update', () => {
   const sentences = told(plain, marathonRun([LOSE_UPDATE]))
-  expect(sentences[0]).toBe('The master learns 10 s later in “main” that /web runs')
+  expect(sentences[0]).toBe('In “mine”, /web is running after 4.1 s instead of 14 s')
   expect(sentences.at(-1)).toMatch(/^“main” has one more action: .*, at 2(\.000)? s\.$/)
 })
 
@@ -61,12 +63,8 @@ it('says by how much a lost launch delays an app', () => {
   const lose = { atMs: 0, do: 'loseNext', from: 'marathon', to: 'master', name: 'ACCEPT' }
   const run = (...more: object[]) => ({ ...marathonRun(more, { agents: agents(4, 4), untilMs: 500_000 }), at: 500_000 })
   const runs = [run(), run(lose)] as const
-  expect(told(...runs)[0]).toMatch(/^\/web is running [\d.]+ (s|min) later in “main”$/)
-  expect(figures(...runs).at(-1)).toEqual([
-    'All running since',
-    expect.stringMatching(/^\d(\.\d)? s$/),
-    expect.stringMatching(/^[34]\d\d/),
-  ])
+  expect(told(...runs)[0]).toBe('In “mine”, /web is running after 4.1 s instead of 308 s')
+  expect(figures(...runs)).toEqual([['Running after', '4.1 s', '308 s']])
 })
 
 it('says that the master still counts the task of a crashed agent', () => {
@@ -77,7 +75,7 @@ it('says that the master still counts the task of a crashed agent', () => {
 
 it('says that an app exists in one branch only', () => {
   const runs = [plain, marathonRun([submit(9000, { id: '/db' })])] as const
-  expect(told(...runs)[0]).toBe('/db exists only in “main”')
+  expect(told(...runs)[0]).toBe('In “mine”, /db does not exist; in “main”, it has 1 of 1 instance running')
   expect(figures(...runs)[0]).toEqual(['Serving', 'does not exist', '1 of 1'])
 })
 
@@ -85,7 +83,7 @@ it('begins with how long an app was down, not with what the master believed', ()
   const start = [{ atMs: 10_000, do: 'addAgent', agent: agents(4, 4)[1] }]
   const run = (...more: object[]) => ({ ...marathonRun([...start, ...more], { untilMs: 150_000 }), at: 150_000 })
   const runs = [run({ atMs: 20_000, do: 'powerOff', agent: 'agent-1' }), run()] as const
-  const [, span] = /^\/web was down only in “mine”, for ([78]\d(?:\.\d)? s)$/.exec(told(...runs)[0])
+  const [, span] = /^In “mine”, \/web is down for ([78]\d s); in “main”, it is never down$/.exec(told(...runs)[0])
   expect(figures(...runs)).toEqual([['Down', span, 'never']])
 })
 
@@ -93,15 +91,17 @@ it('names the app whose downtime differs most, as the diagrams show that one', (
   const slow = submit(5000, { id: '/zoo', cpus: 0.5, container: { type: 'DOCKER', docker: { image: 'nginx' } } })
   const start = [slow, { atMs: 20_000, do: 'addAgent', agent: agents(4, 4)[1] }]
   const run = (...more: object[]) => ({ ...marathonRun([...start, ...more], { untilMs: 170_000 }), at: 170_000 })
-  expect(told(run({ atMs: 30_000, do: 'powerOff', agent: 'agent-1' }), run())[0]).toMatch(/^\/zoo was down only/)
+  expect(told(run({ atMs: 30_000, do: 'powerOff', agent: 'agent-1' }), run())[0]).toMatch(
+    /^In “mine”, \/zoo is down for/,
+  )
 })
 
 it('says that an app does not serve on a dead host, although the master still counts it', () => {
   const runs = [marathonRun([{ atMs: 20_000, do: 'powerOff', agent: 'agent-1' }]), plain] as const
-  expect(told(...runs)[0]).toBe('/web is running only in “main”')
+  expect(told(...runs)[0]).toBe('In “mine”, /web has 0 of 1 instance running instead of 1')
   expect(figures(...runs)).toEqual([
     ['Serving', '0 of 1', '1 of 1'],
-    ['Down', '20 s so far', 'never'],
+    ['Down', 'until the end', 'never'],
   ])
 })
 
@@ -112,10 +112,9 @@ it('marks only the worse run, and rounds the headline like the figures', () => {
     at: 150_000,
   })
   const runs = { left: run('drainAgent'), right: run('powerOff') }
-  const [down] = figureRows(ENGLISH, compareOutcomes(runs, 20_000).workloads[0])
+  const [down] = figureRows(ENGLISH, outcomesOf(runs.left, runs.right).workloads[0])
   expect(down).toMatchObject({ label: 'Down', worse: 'right', right: { text: expect.stringMatching(/^\d\d s$/) } })
-  const gap = Math.round(Number.parseFloat(down.right.text) - Number.parseFloat(down.left.text))
-  expect(told(runs.left, runs.right)[0]).toBe(`/web was down ${gap} s longer in “main”`)
+  expect(told(runs.left, runs.right)[0]).toBe('In “mine”, /web is down for 1 s instead of 86 s')
 })
 
 it('says that equal runs end the same way', () => {
@@ -139,7 +138,7 @@ it('names a changed flag with both values, and counts the duplicates that it cau
   ]
   const runs = [marathonRun(cut, { master: { maxAgentPingTimeouts: 1 } }), marathonRun(cut)] as const
   expect(told(...runs).at(-1)).toBe('master.maxAgentPingTimeouts is 1 in “mine” and 5 in “main”.')
-  expect(figures(...runs)).toContainEqual(['Most at once', '2', '1'])
+  expect(figures(...runs)).toContainEqual(['Duplicate instances', '1', '0'])
 })
 
 it('names what was edited in an action, without quoting its texts', () => {
@@ -165,12 +164,13 @@ it('compares a contest by the typical split of its result', { tags: 'long' }, as
     await user.watch()
   }
   const [before, now] = user.moment().result.splits.map(({ parts }) => parts.map(({ tasks }) => tasks))
+  const { detail } = user.moment().result
   compareWithout(user.app, user.branch().document.actions.slice(-1), 'Weight 1')
   const [headline, builds, reports, , ...causes] = user.read()
-  expect(headline).toMatch(/^builds typically runs more tasks in /)
+  expect(headline).toMatch(new RegExp(`, builds typically runs ${now[0]} tasks instead of ${before[0]}$`))
   expect(builds).toContain(`[Typical tasks: ${now[0]} | ${before[0]}]`)
   expect(reports).toContain(`[Typical tasks: ${now[1]} | ${before[1]}]`)
-  expect(causes[0]).toContain('Divided by the weights 3 and 1')
+  expect(causes.join()).toContain(detail)
 })
 
 it('tells two branches of one name apart', () => {

@@ -1,6 +1,6 @@
 /** Measures what an upgrade costs in resources: an instance needs them long before it is serving. */
-import { stepsUntil, tasksUntil } from '#facts/history/steps.ts'
-import type { Task, TaskStep, Workload } from '#facts/history/types.ts'
+import { stepsUntil, tasksUntil } from './steps.ts'
+import type { Task, TaskStep, Workload } from './types.ts'
 import { sort } from 'd3'
 
 /** As in Marathon's own limit, an instance no longer counts once it is being killed. */
