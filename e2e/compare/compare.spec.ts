@@ -154,10 +154,13 @@ test.describe('comparing two branches', () => {
     expect((await mesoscope.state()).compared).toMatchObject({ scenario: 'first-app' })
 
     const elsewhere = new Mesoscope(await (await browser.newContext({ reducedMotion: 'reduce' })).newPage())
-    await elsewhere.page.goto(page.url())
-    await elsewhere.ready()
     const again = new ComparePage(elsewhere)
-    await expect(again.side('left', 'Crash agent-1’s process')).toBeVisible()
+    // The address gets the names of the sides within a second.
+    await expect(async () => {
+      await elsewhere.page.goto(page.url())
+      await elsewhere.ready()
+      await expect(again.side('left', 'Crash agent-1’s process')).toBeVisible()
+    }).toPass()
     await expect(again.side('right', 'Before')).toBeVisible()
     await expect(again.outcomes.getByRole('heading')).toHaveText(CONCLUSION)
     await elsewhere.page.context().close()

@@ -15,12 +15,17 @@ export function compareWithout(app: App, actions: readonly Action[], name: strin
   compareWithDocument(app, { ...document, actions: remaining }, name)
 }
 
+/** The id of the branch with an older version of the current one. It is created as `name` if there is none. */
+export function olderBranchOf({ store, opener }: App, document: ScenarioDocument, name: string): string | null {
+  const session = store.getState()
+  const id = findBranchByDocument(session, document) ?? addBranch(opener.writer, document, name)
+  if (id === null || id === session.current) return null
+  if (store.getState().branches[id]?.parent === session.current) opener.writer.setBranch(id, { relation: 'older' })
+  return id
+}
+
 /** Compares with an older version of the current branch. */
 export function compareWithDocument(app: App, document: ScenarioDocument, name: string): void {
-  const session = app.store.getState()
-  const id = findBranchByDocument(session, document) ?? addBranch(app.opener.writer, document, name)
-  if (id === null || id === session.current) return
-  if (app.store.getState().branches[id]?.parent === session.current)
-    app.opener.writer.setBranch(id, { relation: 'older' })
-  startComparison(app, id)
+  const id = olderBranchOf(app, document, name)
+  if (id !== null) startComparison(app, id)
 }

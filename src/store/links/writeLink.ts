@@ -20,7 +20,7 @@ import { positionOf } from '#model/link/moment.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { LinkCompared, LinkLesson, LinkLimits, LinkParts } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { branchInComparison } from '../compare/comparing.ts'
+import { branchInComparison, comparisonStore } from '../compare/comparing.ts'
 import { relationTo } from '../compare/relation.ts'
 import { currentBranch, type Branch, type Session } from '../session/session.ts'
 import { STORES_WORK } from '../standalone.ts'
@@ -61,13 +61,20 @@ function linkPartsOf(session: Session, lesson: PlayingLesson): LinkParts {
 
 function comparedPart({ branches }: Session, own: Branch, other: Branch): LinkCompared {
   const relation = other.parent ? relationTo(branches, other, own.id) : relationTo(branches, own, other.id)
-  return { document: other.document, names: [customNameOf(own), customNameOf(other)], ...(relation && { relation }) }
+  const { names, namedIds = [] } = comparisonStore.getState()
+  const shown = namedIds[0] === own.id && namedIds[1] === other.id ? names : null
+  const sideNames = [customNameOf(own, shown?.left), customNameOf(other, shown?.right)] as const
+  return { document: other.document, names: sideNames, ...(relation && { relation }) }
 }
 
-/** Null for the main branch unless the user has renamed it, because each reader sees its default name translated. */
-function customNameOf(branch: Branch): string | null {
+/**
+ * Null for the main branch unless the user has renamed it, because each reader sees its default name translated. A
+ * comparison may show another branch under the name of what differs, and the recipient gets that name.
+ */
+function customNameOf(branch: Branch, shownName = branch.name): string | null {
   const hasDefaultName = branch.parent === null && !branch.made && !branch.isNamed
-  return hasDefaultName ? null : sharedBranchName(branch)
+  if (hasDefaultName) return null
+  return shownName === branch.name ? sharedBranchName(branch) : shownName
 }
 
 /** Computing the checksum of so many records takes a few ms. */

@@ -150,7 +150,9 @@ it('compares the service of two runs in which the app stays degraded', async () 
   await choose(user, 'Drain it instead')
   await choose(user, 'Compare with the power-off')
   const [headline, figures, , cause] = user.read()
-  expect([headline, figures, cause]).toMatchInlineSnapshot()
+  expect(cause).toMatch(/^\d\d\ss until the master noticed/)
+  expect(headline).toMatch(/^In “Drain agent-1”, \/nginx has 5 of 9 instances for 0\.1\ss instead of 81\ss$/)
+  expect(figures).toMatch(/\[At worst: 5 of 9 for 0\.1\ss \| 5 of 9 for 81\ss\]/)
 })
 
 it('compares two lost messages until one of them is repaired, five minutes later', async () => {

@@ -80,8 +80,10 @@ export function causeOf(words: Formats, result: Result, other?: Result): string 
 /** The first kind of sentence that tells the results apart. Null if they read the same. */
 function causesOf(words: Formats, { left, right }: Both<Result | null>): Both<string> | null {
   if (!left || !right) return null
+  // If an app is left with the same instances in both runs, its wait does not explain their difference.
+  const hasSameWait = left.affected && left.waiting && left.headline === right.headline
   const kinds: readonly ((result: Result) => string)[] = [
-    (result) => causeOf(words, result, result === left ? right : left),
+    (result) => (hasSameWait ? '' : causeOf(words, result, result === left ? right : left)),
     (result) => longestPhase(result, words),
     ({ headline }) => new Phrases(words).sentence(headline),
     ({ detail }) => detail,

@@ -43,13 +43,6 @@ export default {
   'goal.watchSample': 'Watch sample solution',
   'goal.watchingSample': 'You are watching the sample solution',
   'goal.backToOwn': 'Back to your solution',
-  'change.action': '{action} at {time}',
-  'change.removed': 'Removed: {action}',
-  'change.valueRemoved': '{name} “{value}” removed',
-  'change.valueAdded': '{name} “{value}” added',
-  'change.resources': 'Resources',
-  'change.default': 'default',
-  'change.more': 'and {count} more',
 
   'item.instances': { one: '{app} has a healthy instance', other: '{app} has {count} healthy instances' },
   'item.deployed': 'The deployment of {app} has finished',

@@ -41,13 +41,6 @@ export default {
   'goal.watchSample': '观看参考解法',
   'goal.watchingSample': '正在观看参考解法',
   'goal.backToOwn': '回到你的解法',
-  'change.action': '{time} 时：{action}',
-  'change.removed': '已删除：{action}',
-  'change.valueRemoved': '删除了{name}“{value}”',
-  'change.valueAdded': '添加了{name}“{value}”',
-  'change.resources': '资源',
-  'change.default': '默认值',
-  'change.more': '另有 {count} 项',
 
   'item.instances': { other: '{app} 有 {count} 个健康实例' },
   'item.deployed': '{app} 部署完成',

@@ -2,6 +2,7 @@
 import board from './board.ts'
 import challenge from './challenge.ts'
 import chartWords from './chartWords.ts'
+import changes from './changes.ts'
 import compare from './compare.ts'
 import decide from './decide.ts'
 import delivery from './delivery.ts'
@@ -34,6 +35,7 @@ export default {
   board,
   challenge,
   chartWords,
+  changes,
   compare,
   decide,
   delivery,

@@ -12,7 +12,7 @@ import { BEHAVIOUR_VARIABLES, parseCommand } from '#model/process.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { ActionRecord } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { replacedDefinition } from '#features/lessons/facts/replacedDefinition.ts'
+import { replacedDefinition } from '#model/marathon/replacedDefinition.ts'
 
 /** Options of actions (model/actions/actions.ts) that change the outcome. `impossible` marks a refused action. */
 const OPTIONS = ['forgets', 'takeover', 'markGone', 'count', 'impossible']

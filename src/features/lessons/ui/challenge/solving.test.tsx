@@ -14,7 +14,7 @@ import { Editor } from '#ui/panels/edit/editor/Editor.tsx'
 import { AgentEditor } from '#ui/panels/inspect/cluster/AgentEditor.tsx'
 import { fill, renderInApp } from '#ui/render.fixture.tsx'
 import { useOpenPanels } from '#ui/widgets/context.ts'
-import { changeTexts } from './changeText.ts'
+import { changeTexts } from '#ui/changes/changeText.ts'
 
 /** The texts for a form's fields, by the start of their labels. */
 type Fields = Readonly<Record<string, string>>

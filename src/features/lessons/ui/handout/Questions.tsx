@@ -5,8 +5,8 @@ import type { Lesson, Question } from '#model/lesson/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { useWords } from '#ui/widgets/context.ts'
 import type { ReactNode } from 'react'
-import { changeTexts } from '../challenge/changeText.ts'
 import { commandOf } from '../requests/curl.ts'
+import { changeTexts } from '#ui/changes/changeText.ts'
 import styles from './handout.module.css'
 
 /** Ruled lines for handwriting. */

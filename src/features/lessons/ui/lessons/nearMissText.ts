@@ -1,7 +1,7 @@
 /** Says how a learner's action differs from the one that a task asks for, in the words of the form that they used. */
 import type { Words } from '#content/locales/words.ts'
 import type { Difference } from '#features/lessons/narration/unaskedChanges.ts'
-import { appKeyLabel } from '../challenge/changedFields.ts'
+import { appKeyLabel } from '#ui/changes/changedFields.ts'
 
 /** The checkbox that gives a key of an action the asked value, if there is one. */
 function checkboxLabel(words: Words, key: string, asked: string): string | null {

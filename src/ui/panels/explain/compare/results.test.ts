@@ -1,4 +1,5 @@
 // @module-tag long
+import { withMemberAt } from '#base/json.ts'
 import { makeRng, nextInt } from '#base/rng.ts'
 import { EXAMPLES } from '#content/scenarios/examples.ts'
 import { DEFAULT_VIEW } from '#facts/settings/view.ts'
@@ -8,12 +9,14 @@ import { atResult } from '#features/whatIf/ui/cases.fixture.ts'
 import { branchNameOf } from '#features/whatIf/ui/wording.ts'
 import { resultLines } from '#narration/result/resultText.fixture.ts'
 import { startComparison } from '#store/compare/comparing.ts'
+import { revise } from '#store/session/revise.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { seeds } from '#verification/truth/seeds.fixture.ts'
 import { SIDES } from '#views/compare/chapters.ts'
 import { agents, marathonRun, submit } from '#views/compare/compare.fixture.ts'
 import { compareResults } from '#views/compare/incidents.ts'
 import { expect, it } from 'vitest'
+import { experimentEntries } from '../../../acting/experimentMenu.ts'
 import { userOf, WEB } from '../../../acting/user.fixture.ts'
 import { compareWords } from './compareWords.ts'
 import { figureRows } from './figureRows.ts'
@@ -91,6 +94,22 @@ it('does not explain a split by a weight that came too late for it', async () =>
   `)
 })
 
+it('compares with the parent, although the fault has been moved there', async () => {
+  const user = await example('dead-host')
+  const { app } = user
+  const { id: parent, document } = user.branch()
+  await watch(user, 2)
+  const { id: child } = user.branch()
+  app.intents.switchBranch(parent)
+  revise(app.opener.writer, withMemberAt(document, ['actions', 1, 'atMs'], 30_000))
+  app.intents.switchBranch(child)
+  user.work()
+  const entries = experimentEntries(app, WORDS, user.moment().now, [], { mayCompare: true })
+  entries.find(({ label }) => label === 'Compare with before').run()
+  expect(app.store.getState().comparedWith).toBe(parent)
+  expect(plain(user.read()[0])).toBe('In “Missed pings: 2”, /web is down for 41 s instead of 76 s')
+})
+
 it('shows the latest outage that differs, and not one that both runs had before they diverged', async () => {
   const user = await userOf()
   await user.act(WEB)
@@ -99,10 +118,9 @@ it('shows the latest outage that differs, and not one that both runs had before 
   await user.act({ do: 'drainAgent', agent: 'agent-2' })
   expect(compareWithParent(user)).toMatchInlineSnapshot(`
     [
-      "In “Drain agent-2”, /web is down for 1 s; in “Before”, it is never down",
+      "In “Drain agent-2”, /web is down for 1 s; in “Before”, it is never down (from 115 s on)",
       "/web [Down: 1 s | never]",
       "The agent kills its tasks and says so: nobody waits for missed pings.",
-      "A dead host closes no connection, so the master waits for missed pings: the time to its next ping, plus 5 × 15 s.",
     ]
   `)
 })

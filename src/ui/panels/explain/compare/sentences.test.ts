@@ -13,6 +13,7 @@ import { editText } from './editText.ts'
 import { figureRows } from './figureRows.ts'
 import { summaryOf } from './sentences.ts'
 
+const PINGS = 'Missed ping limit'
 const NAMES = { left: 'mine', right: 'main' }
 const ENGLISH = compareWords(makeWords('en', en).with('compare'), NAMES)
 
@@ -41,7 +42,7 @@ it('says that an app runs in one branch, and why it waits in the other', () => {
     'In “mine”, /big has 2 of 2 instances running instead of 0',
     expect.stringMatching(/^\/big is waiting in “main”: .*6 CPUs/),
     '/web is the same in both.',
-    'agent-1: 13 CPUs in “mine”, 4 CPUs in “main”.',
+    'From “main” to “mine”: agent-1: 4 CPUs → 13 CPUs.',
   ])
   expect(told(...runs, compareWords(makeWords('zh', zh).with('compare'), NAMES))[0]).toBe(
     '在“mine”中，/big 的 2 个实例中，运行数为 2，而不是 0',
@@ -51,7 +52,7 @@ it('says that an app runs in one branch, and why it waits in the other', () => {
 it('gives the launch times of the results after a lost update', () => {
   const sentences = told(plain, marathonRun([LOSE_UPDATE]))
   expect(sentences[0]).toBe('In “mine”, /web is running after 4.1 s instead of 14 s')
-  expect(sentences.at(-1)).toMatch(/^“main” has one more action: .*, at 2(\.000)? s\.$/)
+  expect(sentences.at(-1)).toMatch(/^From “main” to “mine”: Removed: .* at 2 s\.$/)
 })
 
 it('names the branch in which the master is still waiting for an update', () => {
@@ -137,14 +138,14 @@ it('names a changed flag with both values, and counts the duplicates that it cau
     { atMs: 12_000, do: 'cutLink', between: ['master', 'agent-1'] },
   ]
   const runs = [marathonRun(cut, { master: { maxAgentPingTimeouts: 1 } }), marathonRun(cut)] as const
-  expect(told(...runs).at(-1)).toBe('master.maxAgentPingTimeouts is 1 in “mine” and 5 in “main”.')
+  expect(told(...runs).at(-1)).toBe(`From “main” to “mine”: ${PINGS} 5 → 1.`)
   expect(figures(...runs)).toContainEqual(['Duplicate instances', '1', '0'])
 })
 
 it('names what was edited in an action, without quoting its texts', () => {
   const run = (cpus: number, KEY: string) => marathonRun([submit(9000, { id: '/db', cpus, env: { KEY } })])
   expect(told(run(2, 'secret'), run(1, 'other')).at(-1)).toMatch(
-    /was changed\. app.cpus is 2 in “mine” and 1 in “main”\. The branches differ in app.env.KEY\.$/,
+    /: Submit \/db at 9 s: CPUs 1 → 2, Variables › KEY changed\.$/,
   )
 })
 
@@ -189,10 +190,8 @@ it('states a loss that both runs have, although its figures are left out', () =>
 it('names the DC/OS timeouts as one difference, and a single one of them by itself', () => {
   const dcos = withDcosTimeouts(plain.document)
   expect(told(marathonRun([], dcos), plain).at(-1)).toBe(
-    'Only “mine” has the DC/OS timeouts. The missed ping limit is 20 in “mine” and 5 in “main”.',
+    `From “main” to “mine”: Added: the DC/OS timeouts; ${PINGS} 5 → 20.`,
   )
   const onePing = { ...dcos, master: { ...dcos.master, maxAgentPingTimeouts: 1 } }
-  expect(told(marathonRun([], dcos), marathonRun([], onePing)).at(-1)).toBe(
-    'master.maxAgentPingTimeouts is 20 in “mine” and 1 in “main”.',
-  )
+  expect(told(marathonRun([], dcos), marathonRun([], onePing)).at(-1)).toBe(`From “main” to “mine”: ${PINGS} 1 → 20.`)
 })

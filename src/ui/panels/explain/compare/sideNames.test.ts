@@ -4,13 +4,16 @@ import { PLAYGROUND } from '#content/scenarios/playground.ts'
 import { packedCompared, readCompared } from '#model/link/compared.ts'
 import { URL_LIMITS } from '#model/link/types.ts'
 import { withDcosTimeouts } from '#model/settings/dcosTimeouts.ts'
+import { comparisonStore } from '#store/compare/comparing.ts'
+import { recipientOf } from '#store/links/received.fixture.ts'
+import { linkOf } from '#store/links/writeLink.ts'
 import { compareWithDocument } from '#store/compare/without.ts'
 import { deflate, inflate } from '#store/links/deflate.ts'
 import { nearApp } from '#store/nearApp.fixture.ts'
 import { parseWorkspace, savedWork } from '#store/persistence/workspace.ts'
 import { openBranch } from '#store/session/openBranch.ts'
 import { revise } from '#store/session/revise.ts'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { sideNames } from './sideNames.ts'
 
 const words = makeWords('en', en)
@@ -72,6 +75,21 @@ it('stores which branch is older, and recognises that of an earlier release', ()
   expect(parseWorkspace(saved, 'id').branches[1].relation).toBe('older')
   const branches = [saved.branches[0], { ...saved.branches[1], relation: undefined, name: 'Before the edit' }]
   expect(parseWorkspace({ ...saved, branches }, 'id').branches[1].relation).toBe('older')
+})
+
+it('gives the recipient of a link the names that the sender sees', async () => {
+  const { app } = open()
+  const twoPings = { ...OPENED, master: { maxAgentPingTimeouts: 2 } }
+  const drained = { ...twoPings, actions: [{ ...OPENED.actions[0], do: 'drainAgent' }] }
+  openBranch(app, twoPings, 'Missed pings: 2', { pausedAtMs: 0 })
+  openBranch(app, drained, 'Drain agent-1', { pausedAtMs: 0 })
+  app.intents.compareWith('b1')
+  const namesIn = ({ branches, current, comparedWith }) =>
+    sideNames(words, branches, { left: current, right: comparedWith }, (id) => branches[id].name)
+  comparisonStore.setState({ names: namesIn(app.store.getState()), namedIds: ['b2', 'b1'] })
+  onTestFinished(() => comparisonStore.setState({ names: null }))
+  const recipient = await recipientOf(await linkOf(app.store.getState()))
+  expect(namesIn(recipient.session())).toEqual({ left: 'Drain agent-1', right: 'Power off agent-1' })
 })
 
 it('keeps in a link which branch is older', async () => {

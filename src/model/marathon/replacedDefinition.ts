@@ -1,6 +1,6 @@
 import type { Fields } from '#base/json.ts'
-import { EMPTY_CLUSTER, parseApp } from '#model/marathon/answer.ts'
-import { appJson } from '#model/marathon/write.ts'
+import { EMPTY_CLUSTER, parseApp } from './answer.ts'
+import { appJson } from './write.ts'
 
 /** The app as Marathon prints it after `replacement` has replaced `stored`; null if that is not valid by itself. */
 export function replacedDefinition(stored: Fields, replacement: Fields): Fields | null {

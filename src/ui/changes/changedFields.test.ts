@@ -16,7 +16,7 @@ it.each([
   [check('HTTP'), check('MESOS_HTTP'), ['Protocol HTTP → MESOS_HTTP']],
   [check('HTTP'), {}, ['Protocol “HTTP” removed']],
   [{}, check('TCP'), ['Protocol “TCP” added']],
-  [{ mem: 64 }, { mem: 32, env: { A: 'b' } }, ['Memory, MB 64 → 32', 'Variables › A default → b']],
+  [{ mem: 64 }, { mem: 32, env: { A: 'b' } }, ['Memory 64 MB → 32 MB', 'Variables › A default → b']],
 ])('describes the change from %j to %j', (before, after, texts) => {
   expect(appChangeTexts(WORDS, stored(before), stored(after))).toEqual(texts)
 })

@@ -1,0 +1,20 @@
+/** How one scenario differs from another: in a challenge, a comparison, a reply, and a reader's experiment. */
+export default {
+  action: '{action} at {time}',
+  moved: '{action} at {time} instead of {before}',
+  added: 'Added: {what}',
+  removed: 'Removed: {what}',
+  valueRemoved: '{name} “{value}” removed',
+  valueAdded: '{name} “{value}” added',
+  changed: '{name} changed',
+  resources: 'Resources',
+  memory: 'Memory',
+  disk: 'Disk',
+  tasks: 'Tasks',
+  dcos: 'the DC/OS timeouts',
+  default: 'default',
+  more: 'and {count} more',
+  'reply.title': 'Changed in this reply',
+  otherRun: 'without the change',
+  same: 'The outcome is the same.',
+} as const
