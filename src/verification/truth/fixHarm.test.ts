@@ -66,7 +66,7 @@ function replayedFixes(document: ScenarioDocument, subject: Subject, at: number)
   })
 }
 
-const SEEDS = seeds(16)
+const SEEDS = seeds(6, { nightly: 32 })
 
 it.each(SEEDS)('no fix does harm that its price omits: seed %i', (seed) => {
   const { document } = userRun(seed, { pace: seed % 2 ? 'patient' : 'hasty', isVaried: seed % 3 === 0 })

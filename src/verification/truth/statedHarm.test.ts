@@ -16,7 +16,7 @@ import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { expect, it } from 'vitest'
 import { chance, pick } from '../fuzz/cluster.ts'
-import { HAS_DEFAULT_SEEDS, seeds } from './seeds.fixture.ts'
+import { HAS_NIGHTLY_SEEDS, seeds } from './seeds.fixture.ts'
 
 const WORDS = wordsFor('en', 'chapters')
 const BUDGET = { ...FULL_BUDGET, maxRuns: 2, horizonMs: 100_000, nextEvents: 6000 }
@@ -98,7 +98,7 @@ function omitted(source: string, text: string, { id, downMs, losesVolume }: Foun
   return due.filter(([, , claim]) => !claim.test(text)).map(([kind]) => `${source} omits ${id}'s ${kind}: ${text}`)
 }
 
-it.each(seeds(28, { nightly: 280 }))('a forecast and each fix state every outage and lost volume: seed %i', (seed) => {
+it.each(seeds(9, { nightly: 280 }))('a forecast and each fix state every outage and lost volume: seed %i', (seed) => {
   const { document, at } = drawRun(seed)
   const moment = momentOf({ ...document, untilMs: at }, at)
   const asked = explain(moment, { app: '/web' })
@@ -116,7 +116,7 @@ it.each(seeds(28, { nightly: 280 }))('a forecast and each fix state every outage
 })
 
 /** The user asks just before the fault, which is then a later action, like its repair and a scale-down. */
-it.each(seeds(28, { nightly: 280 }))(
+it.each(seeds(9, { nightly: 280 }))(
   'an answer states every outage and lost volume of later actions: seed %i',
   (seed) => {
     const drawn = drawRun(seed).document
@@ -137,7 +137,7 @@ it.each(seeds(28, { nightly: 280 }))(
   },
 )
 
-it.runIf(HAS_DEFAULT_SEEDS)('the runs have the harms that must be stated', () => {
+it.runIf(HAS_NIGHTLY_SEEDS)('the runs have the harms that must be stated', () => {
   expect([...seen]).toEqual(
     expect.arrayContaining([
       'forecast outage',

@@ -8,7 +8,7 @@ import { historyOf } from '#facts/history/history.ts'
 import { sort } from 'd3'
 import { expect, it } from 'vitest'
 import { pick } from '../fuzz/cluster.ts'
-import { HAS_DEFAULT_SEEDS, seeds } from './seeds.fixture.ts'
+import { HAS_NIGHTLY_SEEDS, seeds } from './seeds.fixture.ts'
 
 const AHEAD_MS = 900_000
 const ROUNDING_MS = 50
@@ -49,7 +49,7 @@ function countChanges(document, untilMs: number) {
 
 const seen = new Set<string>()
 
-it.each(seeds(24, { nightly: 240 }))('a forecast holds for 15 minutes: seed %i', (seed) => {
+it.each(seeds(8, { nightly: 240 }))('a forecast holds for 15 minutes: seed %i', (seed) => {
   const { document, atMs } = drawRun(seed)
   const { en } = answerAt(document, atMs / 1000, { app: '/web' })
   const sentence =
@@ -83,6 +83,6 @@ it.each(seeds(24, { nightly: 240 }))('a forecast holds for 15 minutes: seed %i',
   if (sentence) seen.add(left ? 'lasting' : 'recovery')
 })
 
-it.runIf(HAS_DEFAULT_SEEDS)('the forecasts have each kind of end', () => {
+it.runIf(HAS_NIGHTLY_SEEDS)('the forecasts have each kind of end', () => {
   expect([...seen].sort()).toEqual(['lasting', 'loop', 'recovery'])
 })

@@ -19,7 +19,7 @@ import { applyPatch } from '#model/patch.ts'
 import { min, sort, sum } from 'd3'
 import { expect, it } from 'vitest'
 import { pick } from '../fuzz/cluster.ts'
-import { HAS_DEFAULT_SEEDS, seeds } from './seeds.fixture.ts'
+import { HAS_NIGHTLY_SEEDS, seeds } from './seeds.fixture.ts'
 
 const WORDS = wordsFor('en', 'chapters')
 const BUDGET = { ...FULL_BUDGET, maxRuns: 3, horizonMs: 60_000, nextEvents: 30_000 }
@@ -171,7 +171,7 @@ function expectStated(source: string, text: string, harm, counted): void {
   if (service.falls > 1 || service.lowest.times > 1) seen.add(`${source} repeated`)
 }
 
-it.each(seeds(20, { nightly: 200 }))('the stated service is that of the processes: seed %i', (seed) => {
+it.each(seeds(7, { nightly: 200 }))('the stated service is that of the processes: seed %i', (seed) => {
   const document = drawRun(seed)
   const moment = momentOf({ ...document, untilMs: QUESTION_MS }, QUESTION_MS)
   const asked = explain(moment, { app: '/web' })
@@ -208,7 +208,7 @@ it.each(seeds(20, { nightly: 200 }))('the stated service is that of the processe
   }
 })
 
-it.runIf(HAS_DEFAULT_SEEDS)('the runs have each kind of loss', () => {
+it.runIf(HAS_NIGHTLY_SEEDS)('the runs have each kind of loss', () => {
   const kinds = ['forecast outage', 'forecast repeated', 'later outage', 'later drop', 'later repeated', 'fix outage']
   expect([...seen]).toEqual(expect.arrayContaining(kinds))
 })
