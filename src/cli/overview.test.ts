@@ -70,7 +70,7 @@ describe('explain --format text', () => {
     expect(cause).toContain('3 CPUs')
     expect(next).toBe('If you do nothing, it will still be waiting in an hour.')
     expect(heading).toContain('tried on this run')
-    expect(fix).toMatch(/^- .*: if done .*, \d+ of \d+ (?:is|are) running at [\d.]+ s$/)
+    expect(fix).toMatch(/^- .*: \d+ of \d+ (?:is|are) running within (?:a second|\d+ s)$/)
   })
 
   it('says that an app runs, or how it has failed', async () => {

@@ -70,7 +70,7 @@ it('says which cluster it assumes for a bare app, and which ports depend on that
 it('offers the port on the host to which the app is pinned, and adds no second host of that name', async () => {
   expect(await fixesOf(onMesos({ ...bridged(5432), constraints: [['hostname', 'CLUSTER', 'db-host']] }))).toEqual([
     expect.stringContaining('Use any free host port'),
-    expect.stringMatching(/Offer port 5432 on db-host .*new agent ID.*1 of 1 is running at 6\d/),
+    expect.stringMatching(/Offer port 5432 on db-host .*new agent ID.*1 of 1 is running within \d s/),
   ])
 })
 
@@ -88,20 +88,22 @@ const CHECKED = {
 const LARGE_CONTAINER = { resources: { cpus: 6, mem: 64 }, healthCheck: { exec: { command: { shell: 'true' } } } }
 
 it.each([
-  ['Request 4 CPUs', { ...CHECKED, cpus: 6 }],
+  ['Lower /ledger from 6 CPUs to 4 CPUs', { ...CHECKED, cpus: 6 }],
   [
-    'Request 4 CPUs',
+    'Lower /ledger from 6 CPUs to 4 CPUs',
     { ...CHECKED, cpus: 6, instances: 3, upgradeStrategy: { minimumHealthCapacity: 1, maximumOverCapacity: 0.2 } },
   ],
   ['Drop the constraint', { ...CHECKED, constraints: [['hostname', 'CLUSTER', 'privat-1']] }],
   ['Change the constraint', { ...CHECKED, constraints: [['hostname', 'CLUSTER', 'privat-1']] }],
-  ['Request', pod(LARGE_CONTAINER, { scheduling: { upgrade: NO_SURGE } })],
+  ['Lower', pod(LARGE_CONTAINER, { scheduling: { upgrade: NO_SURGE } })],
 ])('resubmits an app whose update would never start: %s', { tags: 'long' }, async (fix, app) => {
-  expect(await explain(app)).toMatch(new RegExp(`- ${fix}.*, and delete and resubmit it: if done now`))
+  expect(await explain(app)).toMatch(new RegExp(`- ${fix}.*, and delete and resubmit it: `))
 })
 
 it('updates the app if its strategy allows an extra instance', { tags: 'long' }, async () => {
-  expect(await explain({ ...CHECKED, cpus: 6, upgradeStrategy: undefined })).toContain('- Request 4 CPUs: if done now')
+  expect(await explain({ ...CHECKED, cpus: 6, upgradeStrategy: undefined })).toContain(
+    '- Lower /ledger from 6 CPUs to 4 CPUs: ',
+  )
 })
 
 it.each([

@@ -20,7 +20,7 @@ it.each([
   ['checkassumed', '/site', /health check is not executed, and is assumed to pass.*MESOSCOPE_HEALTHY_AFTER/],
   ['podname', '/shop', /the container seeder exited with an error/],
   ['podfetch', '/shop', /files of the container seeder could not be fetched.*under artifacts/],
-  ['podsize', '/shop', /- Request 5,450 MB for front and 10,901 MB for search: if done now, 1 of 1/],
+  ['podsize', '/shop', /- Request 5,450 MB for front and 10,901 MB for search: 1 of 1/],
   [
     'podcheck',
     '/shop',
@@ -30,7 +30,7 @@ it.each([
   [
     'bcsfix',
     'lobby',
-    /InnerIP are: 192.0.2.1, 192.0.2.2.*Add an agent with a new InnerIP value.*resubmit it.*3 of 3.*Drop the constraint InnerIP UNIQUE/s,
+    /InnerIP are: 192.0.2.1, 192.0.2.2.*Add an agent with a new InnerIP value.*resubmit it.*all 3 are.*Drop the constraint InnerIP UNIQUE/s,
   ],
   ['closest', '/store', /No agent that satisfies hostname:UNIQUE offers 1 CPU\.\nOn small, 2 things/],
   ['default-ports', '/web', /set ports:\[8080-8080,31000-32000\] in --resources/],
@@ -74,8 +74,8 @@ describe('a BCS process', () => {
       { name: 'rack', operate: 'CLUSTER', type: 4, set: { item: ['b'] } },
       /constraint to rack CLUSTER a.*agent with rack b/s,
     ],
-    [{ name: 'rack', operate: 'UNLIKE', type: 3, text: { value: 'a' } }, /agent in a new rack.*3 of 3/],
-    [{ name: 'rack', operate: 'MAXPER', type: 3, text: { value: '1' } }, /2 agents, each with a new rack.*3 of 3/],
+    [{ name: 'rack', operate: 'UNLIKE', type: 3, text: { value: 'a' } }, /agent in a new rack.*all 3 are/],
+    [{ name: 'rack', operate: 'MAXPER', type: 3, text: { value: '1' } }, /2 agents, each with a new rack.*all 3 are/],
     [{ name: 'speed', operate: 'GREATER', type: 1, scalar: { value: 5 } }, /speed are: 2.*agent with speed 6/s],
   ])('gets fixes for %j', async (entry, expected) => {
     const scenario = input('bcsfix')

@@ -38,3 +38,31 @@ export interface ServiceFigures {
   readonly serving: number
   readonly finalWanted: number
 }
+
+/** Serving instances that are not as wanted. Each counts under the first kind that applies. */
+export interface Remainder {
+  readonly kind: 'old' | 'surplus' | 'cutOff' | 'stopping'
+  readonly count: number
+  /** Their agents, if all of them are out of the master's reach. */
+  readonly cutOffOn?: readonly string[]
+}
+
+/** The instances that really serve at the end of a simulated future, of any version and on any host. */
+export interface FinalService {
+  /** Since when these instances, and no others, have served. Null if they already did when that future began. */
+  readonly fromMs: number | null
+  readonly serving: number
+  readonly wanted: number
+  readonly remains: readonly Remainder[]
+  /** Set if too many instances served until `fromMs`. */
+  readonly followsSurplus?: true
+  /** Set if the budget ended the run at this time, so that it is unknown whether the `remains` last. */
+  readonly stoppedAtMs?: number
+}
+
+export const isAsWanted = ({ serving, wanted, remains }: FinalService): boolean =>
+  serving === wanted && remains.length === 0
+
+/** Whether instances keep serving that should have stopped. */
+export const hasLeftovers = (service: FinalService | undefined): boolean =>
+  service?.remains.some(({ kind }) => kind === 'old' || kind === 'surplus') ?? false

@@ -59,7 +59,7 @@ describe('a later action', () => {
     const scale = ask(50_000, 'scaleApp', { app: '/web', instances: 3, force: true })
     const { launchesAnywayAtMs, text } = answerAt(30, [web({ cpus: 3, instances: 4 }), scale])
     expect(launchesAnywayAtMs).toBeNull()
-    expect(text).toContain('scaled down to 3')
+    expect(text).toContain('all 3 are serving at 51.1')
   })
 })
 
@@ -206,7 +206,7 @@ describe('a deletion hangs', () => {
   it('while Marathon is down', () => {
     const { text } = answerAt(50, [stubborn, destroy, ask(44_000, 'crashScheduler', {})], { agents: [agents(1)] })
     expect(text).toContain('/web is being deleted: 1 still serving at 50 s')
-    expect(text).toContain('Restart Marathon: if done now, the deployment ends at')
+    expect(text).toContain('Restart Marathon: no instance is left within 81')
   })
 
   it('without a break when Marathon restarts', () => {

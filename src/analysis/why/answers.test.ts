@@ -90,15 +90,15 @@ describe('an answer', () => {
     const { en, why } = answer(read('lost-kill'), 40, DB, FULL_BUDGET)
     expect(why).toBe('KillUnanswered')
     expect(en).toContain('Marathon wants to stop one instance on agent-1, but no kill can get through.')
-    expect(en).toContain('at 61.1 s; /db is down from 60 s to 61.1 s')
+    expect(en).toContain('within 22 s; /db is down from 60 s to 61.1 s')
   })
 
   it('counts and ranks fixes by serving instances', () => {
     const { en, fixes } = answer(read('equal-fixes'), 40, WEB, ONLY_FIXES)
     expect(en.split('\n').slice(-3)).toEqual([
-      '- Repair the link between master and agent-1, and restart agent-2: if done now, 3 of 3 are serving at 44.1 s',
-      '- Restart agent-2: if done now, 3 of 3 are serving at 44.1 s; 1 instance stays cut off',
-      '- Repair the link between master and agent-1: if done now, 2 of 3 are serving at 40 s; it leaves 1 instance missing',
+      '- Repair the link between master and agent-1, and restart agent-2: all 3 are running within 5 s',
+      '- Restart agent-2: all 3 are serving within 5 s; 1 instance stays on agent-1, which the master cannot reach',
+      '- Repair the link between master and agent-1: 2 of 3 keep serving; it leaves 1 instance missing',
     ])
     expect(fixes[1]).toMatchObject({ observed: { running: 2, serving: 3 }, price: { missing: 1, cutOff: 1 } })
   })
@@ -114,7 +114,9 @@ describe('an answer', () => {
   it('warns that waiting loses a volume which the repair keeps', () => {
     const document = read('volume-cut-off')
     const { en, fixes } = answer(document, 40, DB, FULL_BUDGET)
-    expect(en).toContain('the upgrade finishes at 107.1 s. /db gets a new, empty persistent volume')
+    expect(en).toContain(
+      'at 107.1 s; 1 old instance keeps serving on agent-1, which the master cannot reach. /db gets a new, empty persistent volume',
+    )
     expect(fixes).toMatchObject([{ does: 'healLink', price: { safeguards: [] } }])
     document.actions.push({ atMs: 35_000, do: 'healLink', between: ['master', 'agent-1'] })
     expect(answer(document, 40, DB, ONLY_NEXT).en).toContain('at 61.1 s. /db is down from 60 s to 61 s.\n')
@@ -122,15 +124,13 @@ describe('an answer', () => {
 
   it('has a fix for now during a long unreachable strategy, for an app and for a pod', () => {
     const document = read('long-strategy')
-    expect(answer(document, 300, WEB, ONLY_FIXES).en).toContain(
-      ':\n- Restart /web: if done now, 1 of 1 is running at 301.1 s',
-    )
+    expect(answer(document, 300, WEB, ONLY_FIXES).en).toContain(':\n- Restart /web: 1 of 1 is running within 2 s')
     const { unreachableStrategy } = document.actions[0].app
     const containers = [{ name: 'main', resources: { cpus: 0.5, mem: 128 }, exec: { command: { shell: './serve' } } }]
     const pod = { id: '/web', containers, scheduling: { unreachableStrategy } }
     document.actions[0] = { atMs: 2000, framework: 'marathon', ...podRequest(pod) }
     expect(answer(document, 300, WEB, ONLY_FIXES).en).toContain(
-      ':\n- Kill the unreachable instance with wipe: if done now, 1 of 1 is running at 301.1 s',
+      ':\n- Kill the unreachable instance with wipe: 1 of 1 is running within 2 s',
     )
   })
 })
@@ -175,22 +175,10 @@ describe('a scheduler without its stored data', () => {
 })
 
 it.each([
-  ['lost-accept', 20, WEB, 'Restart the master: if done now, 3 of 3 are running at 307.1 s', 'does not help'],
-  [
-    'stalled-upgrade',
-    50,
-    WEB,
-    'Restart agent-1: if done now, the 3 new instances are healthy',
-    'to pass the health check',
-  ],
-  [
-    'fix-omits-old',
-    40,
-    WEB,
-    '2 of 3 new instances are running at 46.5 s; the upgrade stays unfinished, and 1 old instance keeps serving',
-    'missing',
-  ],
-  ['kill-lasts', 50, WEB, 'Request 2 CPUs', 'Kill the old instance'],
+  ['lost-accept', 20, WEB, 'Restart the master: all 3 are running within 288 s', 'does not help'],
+  ['stalled-upgrade', 50, WEB, 'Restart agent-1: the 3 new instances are healthy', 'to pass the health check'],
+  ['fix-omits-old', 40, WEB, '2 of 3 new instances are running within 7 s; 1 old instance keeps serving', 'missing'],
+  ['kill-lasts', 50, WEB, 'Lower /web from 3 CPUs to 2 CPUs', 'Kill the old instance'],
   ['backoff-over', 40, WEB, 'The launches of 2 instances have not reached agent-1.', 'delayed'],
   ['volume-untold', 40, DB, /waiting then: Marathon counts .* persistent volume is bound to its agent/, '  '],
   ['filter-end', 40, { framework: 'etl' }, 'filtered until 82 s', '60.9'],
@@ -198,10 +186,10 @@ it.each([
     'slow-check',
     200,
     WEB,
-    /The check timed out[^]*\n- Let Mesos run the health checks .*: if done now, 2 of 2 are healthy at 215.1 s\n/,
+    /The check timed out[^]*\n- Let Mesos run the health checks .*: 2 of 2 are healthy within 16 s\n/,
     'assumed',
   ],
-  ['cut-checks', 80, WEB, /run:\n- Let Mesos run the health checks .*: if done now, 3 of 3/, 'assumed to pass'],
+  ['cut-checks', 80, WEB, /run:\n- Let Mesos run the health checks .*: all 3/, 'assumed to pass'],
 ])('the answer for %s at %i s', (name, seconds, subject, right, wrong) => {
   const { en } = answer(read(name), seconds, subject, FULL_BUDGET)
   expect(en).toMatch(right)

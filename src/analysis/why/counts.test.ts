@@ -81,8 +81,8 @@ describe('a status', { tags: 'long' }, () => {
     expect(en.split('\n')[0]).toBe(
       '/web has 2 of 2 instances serving at 110 s. One of them is on agent-2, which the master cannot reach, so Marathon wants to replace it.',
     )
-    expect(en).toContain('like agent-1: if done now, the replacement is running at 110.6 s')
-    expect(en).toContain('agent-2: if done now, 2 of 2 are running on reachable agents at 111.7 s')
+    expect(en).toContain('like agent-1: 3 instances are serving instead of 2 within a second')
+    expect(en).toContain('agent-2: 2 of 2 are running within 2 s')
     expect(en).not.toContain('waiting')
   })
 
@@ -111,7 +111,7 @@ describe('a forecast or a fix', { tags: 'long' }, () => {
   it('gives the gain of a fix, and not what comes anyway', () => {
     const { en } = answer('no-gain-fix', 40, WEB, FULL_BUDGET)
     expect(en).toContain('/web has 2 of 2 running at 106 s.')
-    expect(en).toContain('Restart agent-1: if done now, 1 of 2 is running at 44.1 s')
+    expect(en).toContain('Restart agent-1: 1 of 2 is running within 5 s')
     // The cause does not repeat the status.
     expect(en.match(/lost power/g)).toHaveLength(1)
   })

@@ -33,7 +33,7 @@ export interface Ending {
 const patienceMs = ({ deadlineMs, questionMs }: TrialGoal): number => deadlineMs - questionMs
 
 /** Runs on after the launch until the wait is over, or the count stops rising, but that not before `patientUntilMs`. */
-function* endingOf(plan: Plan, trial: Trial, launchMs: number, patientUntilMs = 0): Generator<void, Ending> {
+export function* endingOf(plan: Plan, trial: Trial, launchMs: number, patientUntilMs = 0): Generator<void, Ending> {
   const { subject, questionMs, stepMs, workload } = plan.goal
   const { replay } = trial
   const waiter = waiterOf(plan)

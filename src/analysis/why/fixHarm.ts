@@ -71,8 +71,8 @@ function isShortForLonger(futures: Futures, app: Workload): boolean {
   return isClearlyLonger(withFix.downMs, without.downMs) || isClearlyLonger(withFix.shortMs, without.shortMs)
 }
 
-/** The subject has all its outages stated, also those that the fix only fails to prevent. */
-function costTo(futures: Futures, app: Workload, isSubject: boolean) {
+/** The subject's outages and pending kills are stated even if the fix only fails to prevent them. */
+function costTo(futures: Futures, app: Workload, isSubject: boolean, hasPendingKills = false) {
   const { withFix, without, divergedAtMs, questionMs } = futures
   const stops = largestStop(futures, app)
   // A fix that edits the past replays earlier faults, which are no price of it.
@@ -80,7 +80,9 @@ function costTo(futures: Futures, app: Workload, isSubject: boolean) {
   const sinceQuestion = divergedAtMs < questionMs ? lossWithFix(futures, app, questionMs) : sinceFix
   const lower = [sinceFix, sinceQuestion].find((loss) => fallsLower(futures, app, loss))
   const worse = lower ?? (stops ? sinceFix : null)
-  const isStatedAnyway = isSubject ? sinceQuestion.outages.length > 0 : isShortForLonger(futures, app)
+  const isStatedAnyway = isSubject
+    ? hasPendingKills || sinceQuestion.outages.length > 0
+    : isShortForLonger(futures, app)
   const [same] = workloadsOf(without, workloadOwner(app))
   const usualVolumes = same && !isSubject ? volumesLostAfter(without, same, questionMs) : 0
   const losesVolume = volumesLostAfter(withFix, app, questionMs) > usualVolumes
@@ -93,13 +95,18 @@ const isHarmed = ({ service, losesVolume, displaced }: Harm): boolean =>
   service !== null || losesVolume || displaced !== undefined
 
 /** The harm to each app, and the keys that sum it up. */
-export function lostService({ owner, goal }: Plan, comparison: Comparison, losers: readonly Displaced[]) {
+export function lostService(
+  { owner, goal }: Plan,
+  comparison: Comparison,
+  losers: readonly Displaced[],
+  hasPendingKills: boolean,
+) {
   const { changed, waiting, divergedAtMs } = comparison
   const endMs = Math.min(changed.moment.at, waiting.moment.at)
   const withFix = changed.replay.momentAt(endMs)
   const futures = { withFix, without: waiting.replay.momentAt(endMs), divergedAtMs, questionMs: goal.questionMs }
   const [subject] = owner.app === null ? [] : workloadsOf(withFix, owner)
-  const own = subject ? costTo(futures, subject, true) : null
+  const own = subject ? costTo(futures, subject, true, hasPendingKills) : null
   const others = affectedOwners(comparison)
     .filter((one) => one.app !== null && ![owner, ...losers].some((known) => isSameOwner(known, one)))
     .flatMap((one) => workloadsOf(withFix, one))

@@ -23,6 +23,7 @@ import { SAME_EVENT_MS } from '#model/next.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { type Budget, budgetOf, MAX_EVENTS } from './budget.ts'
 import type { WaitProblem } from './changes/change.ts'
+import { followService } from './followService.ts'
 import { forkedTestRuns, runTo } from './forks.ts'
 import { MAX_TEST_RUN_MS } from './trialDurations.ts'
 import { hasActionsAfter, laterActionTimes, withoutActionsAfter } from './laterActions.ts'
@@ -135,7 +136,11 @@ function* outlookWithoutFix(plan: Plan, unchanged: Trial): Generator<void, Parti
   const launchesAtMs = unchanged.hasOutlastedFailure ? gainSinceMs(plan, replay, goal.questionMs, foundMs) : foundMs
   const wanted = scaledDownTo(goal, replay, launchesAtMs)
   const followsActions = laterActionTimes(problem.document, goal.questionMs).some((atMs) => atMs <= launchesAtMs)
-  if (wanted !== null) return { scaledDown: { wanted, waitEndsAtMs: launchesAtMs } }
+  if (wanted !== null) {
+    const period = { sinceMs: goal.questionMs, doneMs: launchesAtMs }
+    const finalService = yield* followService(replay, plan.owner, period, budget)
+    return { scaledDown: { wanted, waitEndsAtMs: launchesAtMs, finalService } }
+  }
   if (!budget.fromMoment) yield* unchanged.runUntil(launchesAtMs + SAME_EVENT_MS)
   const observedAnyway = observeRise(plan, replay, launchesAtMs, launchesAtMs + SAME_EVENT_MS)
   return {

@@ -75,7 +75,7 @@ describe('a batch queue', () => {
   it.each([80, 24])('is helped by undoing a quota that came later: %i tasks', { tags: 'long' }, (count) => {
     const { fixes, en } = answerAt(queue(count, [limit(20_000)]), 48, BUILDS, FULL_BUDGET)
     expect(fixes).toMatchObject([{ does: 'raiseLimit', fromMs: 48_000, tasksAtOnce: 4 }])
-    expect(en).toContain('- Raise the limit of builds to 4 CPUs: if done now, 4 tasks are running at 52.1 s')
+    expect(en).toContain('- Raise the limit of builds to 4 CPUs: 4 tasks are running within 5 s')
   })
 
   it('gets one more agent in a full cluster, and not room for all its tasks', { tags: 'long' }, () => {
@@ -90,8 +90,8 @@ describe('a batch queue', () => {
   })
 
   it.each([
-    [5, null, /If you do nothing, 4 of 5 are running at 9\d\S* s\..*now, 5 of 5 are running at 4\d/s],
-    [40, 20_000, /4 tasks are running at 9\d\S* s; the wait ends at 2\d\d.*now, 8 tasks are running at 9\d/s],
+    [5, null, /If you do nothing, 4 of 5 are running at 9\d\S* s\..*: all 5 are running within 24 s/s],
+    [40, 20_000, /4 tasks are running at 9\d\S* s; the wait ends at 2\d\d.*: 8 tasks are running within 74 s/s],
   ])('is followed beyond its first gain: %i tasks', { tags: 'long' }, (count, runMs, expected) => {
     const holders = [40_000, 90_000].map((ms) => ({ id: `t${ms}`, cpus: 2, runMs: ms }))
     const both = frameworks(batch('other', holders), batch('builds', [{ id: 't', count, cpus: 1, runMs, atMs: 5000 }]))

@@ -20,7 +20,7 @@ it.each([
     'scale-down-kills-serving',
     '/web',
     30,
-    'later actions, /web is down from 40 s to 105.1 s; the wait ends at 105.6 s, because the app is scaled down to 2.',
+    'later actions, /web is down from 40 s to 105.1 s; 2 of 2 are serving at 105.6 s.',
   ],
   ['empty-volume', '/db', 20.5, 'at 22.1 s. /db gets a new, empty persistent volume, without the old data.'],
   [

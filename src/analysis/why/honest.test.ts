@@ -31,8 +31,8 @@ describe('several obstacles', () => {
       { does: 'ask', also: [{ does: 'anyPort' }], fromMs: 60_000, displaces: [] },
     ])
     expect(text).toContain('2 CPUs needed, 1.5 free; port 80 is not available')
-    expect(text).toContain('- Add an agent with port 80, 2 CPUs, 4 GB: if done now')
-    expect(text).toContain('- Request 1.5 CPUs, and use any free host port: if done now')
+    expect(text).toContain('- Add an agent with port 80, 2 CPUs, 4 GB: ')
+    expect(text).toContain('- Lower /proxy from 2 CPUs to 1.5 CPUs, and use any free host port: ')
   })
 
   it('may be two constraints and the memory; a constraint that is met stays', () => {
@@ -80,7 +80,7 @@ describe('a change that harms another app', () => {
       ['offerPort', '/db'],
     ])
     expect(text).toContain(
-      'if done now, 1 of 1 is running at 15.1 s; /db is left with 0 serving instances instead of 1; clients can then no longer rely on a fixed port',
+      '1 of 1 is running within a second; /db is left with 0 serving instances instead of 1; clients can then no longer rely on a fixed port',
     )
   })
 
@@ -109,7 +109,7 @@ describe('a change that harms a batch framework', () => {
       ['offerPort', [], ['queue']],
     ])
     expect(text).toContain(
-      'if done now, 1 of 1 is running at 15.1 s; clients can then no longer rely on a fixed port; queue runs fewer tasks',
+      '1 of 1 is running within a second; clients can then no longer rely on a fixed port; queue runs fewer tasks',
     )
   })
 
@@ -129,7 +129,7 @@ it('a repair comes first, and a lost safeguard last', () => {
     { does: 'addAgentLike', fromMs: 200_000 },
     { does: 'dropConstraint', fromMs: 200_000 },
   ])
-  expect(text).toContain('- Restart agent-1: if done now')
+  expect(text).toContain('- Restart agent-1: ')
 })
 
 it('a pod without an executable gets no fix, although its last task in a test run is only dropped', () => {

@@ -27,9 +27,9 @@ describe('the repair of a cut link', () => {
   const late = saved('late-repair')
   const [, cut] = late.actions
 
-  it('is a fix only until the last ping is lost', () => {
-    expect(answer(late, 85)).toContain('- Repair the link between master and agent-1: if done now')
-    expect(answer(late, 95)).toMatch(/the replacements are running at 106 s\.$/)
+  it('prevents the replacements only until the last ping is lost', () => {
+    expect(answer(late, 85)).toMatch(/agent-1: the master can reach all its instances again within a second$/)
+    expect(answer(late, 95)).toMatch(/agent-1: all 3 are running within 11 s, and the others have stopped within 87 s$/)
   })
 
   it.each([
@@ -40,8 +40,8 @@ describe('the repair of a cut link', () => {
       { framework: 'etl' },
     ],
   ])('comes too late for %s as well', (_, keys, subject) => {
-    expect(answer({ ...late, ...keys }, 85, subject)).toMatch(/- Repair the link.* at 85 s/)
-    expect(answer({ ...late, ...keys }, 95, subject)).not.toMatch(/- Repair the link.* at 9\d(?:\.\d)? s/)
+    expect(answer({ ...late, ...keys }, 85, subject)).toMatch(/- Repair the link.* within a second/)
+    expect(answer({ ...late, ...keys }, 95, subject)).not.toMatch(/- Repair the link.* within (?:a second|\d s)/)
   })
 
   it('has the time of the agent’s second return if nothing else can replace the instances', () => {
@@ -54,20 +54,17 @@ describe('the repair of a cut link', () => {
 it('the restart of a batch scheduler saves its queue', () => {
   const text = answer(saved('restart-saves'), 30, { framework: 'etl' })
   expect(text).toContain('If you do nothing, 12 tasks are lost for good at 65 s.')
-  expect(text).toContain('- Restart etl: if done now, the wait ends at 102.1 s')
+  expect(text).toContain('- Restart etl: the wait ends within 73 s')
 })
 
 it.each([
-  [
-    'two-repairs',
-    'Repair the link between master and marathon, and restart agent-1: if done now, 6 of 6 are running at 64.1 s',
-  ],
-  ['drain-and-crash', 'Restart Marathon, and reactivate agent-1: if done now, 6 of 6 are running at 63.1 s'],
+  ['two-repairs', 'Repair the link between master and marathon, and restart agent-1: all 6 are running within 5 s'],
+  ['drain-and-crash', 'Restart Marathon, and reactivate agent-1: all 6 are running within 4 s'],
 ])('overlapping faults are repaired together: %s', (name, fix) => expect(answer(saved(name), 60)).toContain(fix))
 
 it('a fix that leaves a BCS process behind says so', () => {
   const text = answer(saved('fix-orphan'), 70, { app: 'room' })
-  expect(text).toMatch(/^- Request 1.99 CPUs, .*; 1 old process is left running$/m)
+  expect(text).toMatch(/^- Lower room from 2 CPUs to 1.99 CPUs, .*, and the others have stopped within 601 s;/m)
 })
 
 it('a command that ends well is not said to fail, and the answer names what was tried', () => {
@@ -92,7 +89,7 @@ it.each([
 
 it('an app that is scaled far too high needs many agents of the usual size', () => {
   const document = threeAgents(web({}), ask(15_000, 'scaleApp', { app: '/web', instances: 90 }))
-  expect(answer(document, 45)).toContain('- Add 20 empty agents like n-1: if done now, 90 of 90 are running')
+  expect(answer(document, 45)).toContain('- Add 20 empty agents like n-1: all 90 are running')
 })
 
 it.each([
@@ -102,7 +99,7 @@ it.each([
   const hosts = ['a', 'b'].map((id) => ({ id, resources: 'cpus:4;mem:8192', attributes: `rack:${id}` }))
   const text = answer(cluster(hosts, [web({ instances: 90, constraints: [constraint] })]), 45)
   expect(text).toContain(fix)
-  expect(text).toContain('90 of 90 are running')
+  expect(text).toContain('all 90 are running')
 })
 
 it.each([

@@ -92,13 +92,13 @@ describe('starvation', () => {
   const PORTAL = { app: '/portal' }
 
   it.each([
-    ['whyfirst', PORTAL, 7, '5 of 5 are running at 61.1 s'],
-    ['manyidle', PORTAL, 20, '5 of 5 are running at 61.1 s'],
-    ['agentfirst', { framework: 'nightly' }, 8, '14 of 14 are running at 79.1 s'],
+    ['whyfirst', PORTAL, 7, 'all 5 are running within 2 s'],
+    ['manyidle', PORTAL, 20, 'all 5 are running within 2 s'],
+    ['agentfirst', { framework: 'nightly' }, 8, 'all 14 are running within 20 s'],
   ])('in %s is explained by DRF, and ended by the idle frameworks', (name, subject, count, result) => {
     const { en, fixes } = answer(read(name), 60, subject, { ...FIXES, maxRuns: 2 })
     expect(en).toContain(`Under DRF, ${count} other frameworks come first because their dominant shares are lower.`)
-    expect(en).toContain(`Have all ${count} idle frameworks suppress offers: if done now, ${result}`)
+    expect(en).toContain(`Have all ${count} idle frameworks suppress offers: ${result}`)
     expect(fixes.map(({ does }) => does)).toEqual(['longerDeclines', 'suppressIdle'])
   })
 
@@ -177,7 +177,7 @@ describe('a forecast', () => {
   it('does not promise BCS the resources of tasks that end', () => {
     const { en } = answer(shared('bcs-gives-up'), 20, { app: 'zone' }, FORECAST)
     expect(en).toContain('Tasks of etl are using the resources. What it needs')
-    expect(en).toContain('1 of 3 is running at 26.3 s. bcs abandons the launch of the other instances.')
+    expect(en).toContain('1 of 3 is serving at 20.7 s. bcs abandons the launch of the other instances.')
   })
 
   it('gives a moving queue only its pace', () => {

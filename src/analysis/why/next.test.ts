@@ -47,7 +47,7 @@ describe('what happens next', () => {
     expect([since, facts.how]).toEqual([20_000, 'overdue'])
     expect(next).toMatchObject({ why: null, event: 'reconciliation', eventAtMs: 615_000 })
     expect(text).toMatch(
-      /\nIf you do nothing, Marathon reacts at its next reconciliation, and the replacements? \w+ running at 616/,
+      /\nIf you do nothing, Marathon reacts at its next reconciliation, and 3 instances are serving instead of 2 at 616/,
     )
   })
 

@@ -13,9 +13,10 @@ import { keepsMoving, tasksAtOnceInMovingQueue } from './batchQueue.ts'
 import { type Budget, MAX_SLICE_MS } from './budget.ts'
 import { ownerOfWaiter } from './changeTimes.ts'
 import { courseOf } from './course.ts'
+import { followService } from './followService.ts'
 import { harmsIn } from './harm.ts'
 import { loopAt, withLoop } from './loop.ts'
-import { followLoop, type Limits, withOutcome } from './outcome.ts'
+import { followLoop, type Limits, LONGEST_TIMER_MS, withOutcome } from './outcome.ts'
 import { Replay } from './replay.ts'
 import { WaitObserver } from './waitObserver.ts'
 
@@ -35,14 +36,23 @@ export function* searchNext(
   if (!original.waiting && !isBetweenFailures) return { next: null }
   if (budget.nextEvents === 0) return original.waiting ? {} : { next: null }
   const actions = scenario.actions.filter(({ atMs }) => atMs <= original.at)
-  const unattended = { ...scenario, actions, untilMs: original.at + NEXT_HORIZON_MS + 2 * LASTING_MS }
+  const unattended = { ...scenario, actions, untilMs: original.at + NEXT_HORIZON_MS + LONGEST_TIMER_MS + LASTING_MS }
   const replay = runAtQuestion?.fork(unattended, { focus: runAtQuestion.focus }) ?? Replay.start(unattended)
   yield* replay.advance(Math.floor(original.at))
   const limits = { horizonMs: Math.floor(original.at) + NEXT_HORIZON_MS, eventLimit: replay.events + budget.nextEvents }
   const forecast = yield* forecastOf(replay, original, budget, limits)
-  const end = replay.momentAt(Math.min(replay.reachedMs, limits.horizonMs))
+  const examinedMs = Math.min(replay.reachedMs, limits.horizonMs)
+  const finalService = yield* finalServiceIn(replay, original, forecast, budget)
+  const end = replay.momentAt(Math.max(examinedMs, finalService?.fromMs ?? 0))
   const harms = harmsIn(end, ownerOfWaiter(original), original.at)
-  return { ...forecast, ...(harms.length > 0 && { harms }) }
+  return { ...forecast, ...(finalService && { finalService }), ...(harms.length > 0 && { harms }) }
+}
+
+function* finalServiceIn(replay: Replay, original: Explanation, forecast: Forecast, budget: Budget) {
+  const { course, endlessLoop, upgradeEndsAtMs, recoversAtMs } = forecast
+  if (!course || course.loop || endlessLoop || original.census.isBatch || original.scheduler === null) return undefined
+  const doneMs = upgradeEndsAtMs ?? recoversAtMs ?? course.rise?.atMs ?? course.atMs
+  return yield* followService(replay, ownerOfWaiter(original), { sinceMs: original.at, doneMs }, budget)
 }
 
 function* forecastOf(replay: Replay, original: Explanation, budget: Budget, limits: Limits): Generator<void, Forecast> {

@@ -122,8 +122,8 @@ describe('the cause', () => {
 
 describe('a fix', () => {
   it.each([
-    ['fix-count', 30, WEB, 'Restart agent-1: if done now, 2 of 2 are running at 35.1 s'],
-    ['laterscale', 190, SHOP, 'Add an empty agent like node-1: if done now, 3 of 3 are running at 190.1 s'],
+    ['fix-count', 30, WEB, 'Restart agent-1: 2 of 2 are running within 6 s'],
+    ['laterscale', 190, SHOP, 'Add an empty agent like node-1: all 3 are running within a second'],
   ])('does not depend on a later action: %s', (name, seconds, subject, sentence) => {
     expect(answerAt(read(name), seconds, subject, FULL_BUDGET).en).toContain(sentence)
   })

@@ -8,7 +8,7 @@ import type { Plan } from './plan.ts'
 import type { Trial } from './trial.ts'
 
 /** After these kills, the instance is still wanted. */
-const NEEDS_REPLACEMENT: ReadonlySet<EndCause | null> = new Set(['user', 'health', 'overdue'])
+const NEEDS_REPLACEMENT: ReadonlySet<EndCause | null> = new Set(['user', 'health', 'overdue', 'drain'])
 
 /** Runs on until the kills that are pending at `atMs` have taken effect, and returns that time. Null if none does. */
 export function* awaitPendingKills(

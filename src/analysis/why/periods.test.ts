@@ -79,7 +79,7 @@ it.each([
 
 it('names the framework of an app whose id is ambiguous', () => {
   const { en } = answerAt(read('whose-app'), 40, { framework: 'prod' }, FULL_BUDGET)
-  expect(plain(en)).toContain('/web (prod) has 2 of 2 running at 40.1 s; /web (dev) is down from 40 s on')
+  expect(plain(en)).toContain('/web (prod) has 2 of 2 running within a second; /web (dev) is down from 40 s on')
   const summary = summaryOf(read('whose-app')).join('\n')
   expect(summary).toMatch(/\/web \(dev\)[^]*\/web \(prod\)/)
   expect(summary).not.toMatch(/\/web(?! \()/)

@@ -16,6 +16,7 @@ import type { Explanation, Subject } from '#model/explanation.ts'
 import type { Forecast } from '#model/fixes.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
+import { hasLeftovers } from '#model/service.ts'
 import type { Budget } from './budget.ts'
 import { proposeChanges } from './changes/candidates.ts'
 import type { WaitProblem, Change } from './changes/change.ts'
@@ -48,6 +49,8 @@ export interface Plan {
   readonly rootOwner: Owner
   /** By the forecast, which looks further ahead than a trial; Infinity if it has found no end. */
   readonly waitEndsAtMs: number
+  /** Whether, by the forecast, instances keep serving that should stop. */
+  readonly leavesLeftovers: boolean
   /** The least invasive first. */
   readonly candidates: readonly Candidate[]
   /** Number of changes that the budget excludes. */
@@ -96,6 +99,7 @@ export function planSearch(
     owner: ownerOf(problem),
     rootOwner: ownerOf(root),
     waitEndsAtMs: forecast.upgradeEndsAtMs ?? forecast.recoversAtMs ?? Infinity,
+    leavesLeftovers: hasLeftovers(forecast.finalService),
     candidates,
     skipped: proposed.length - chosen.length,
   }

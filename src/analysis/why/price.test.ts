@@ -14,7 +14,7 @@ const STUCK_GROUP = { atMs: 5000, do: 'submitGroup', framework: 'marathon', grou
 
 it('says that a forced update cancels the deployment of a group', () => {
   const { en, zh } = answerAt(cluster(AGENTS, [STUCK_GROUP]), 20, { app: '/g/db' }, FULL_BUDGET)
-  expect(en).toMatch(/Request 4\sCPUs.*cancels the group’s deployment/)
+  expect(en).toMatch(/to 4\sCPUs.*cancels the group’s deployment/)
   expect(en).toMatch(/Add an agent(?!.*cancels)/)
   expect(zh).toContain('取消该分组的部署')
 })

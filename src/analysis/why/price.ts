@@ -11,6 +11,7 @@ import type { Fix, FixKind, FixLabel, Price, RemovedSetting, Safeguard } from '#
 import { isForced } from '#model/marathon/appRequest.ts'
 import { DOCKER_ONLY_SETTINGS } from '#model/marathon/dockerOnly.ts'
 import type { Action } from '#model/scenario/document.ts'
+import { hasLeftovers } from '#model/service.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { actionAddedBy } from './changes/update.ts'
 import { type Comparison, type Displaced, wantedBy, workloadsOf } from './displaced.ts'
@@ -108,7 +109,7 @@ export function priceOf(
   const { replay } = comparison.changed
   const apps = workloadsOf(replay, plan.owner)
   const safeguards = new Set(parts.flatMap((part) => safeguardOf(part) ?? []))
-  const lost = lostService(plan, comparison, displaced)
+  const lost = lostService(plan, comparison, displaced, ending.killedAtMs !== null)
   if (lost.harms?.some(({ losesVolume }) => losesVolume)) safeguards.add('volumes')
   const removes = [...new Set(parts.flatMap((part) => removedSettingOf(part) ?? []))]
   const missing = missingForGood(plan, comparison, ending)
@@ -131,7 +132,7 @@ export function priceOf(
 }
 
 /** The harms of a fix, the gravest kind first. Nobody misses the tasks of an abandoned framework. */
-function harmsOf({ does, displaces, displacesTasksOf, price }: Fix): readonly number[] {
+function harmsOf({ does, displaces, displacesTasksOf, price, finalService }: Fix): readonly number[] {
   const displacesBatchTasks = displacesTasksOf.length > 0 && does !== 'removeAbandoned'
   const losesData = price.safeguards.includes('volumes')
   return [
@@ -143,6 +144,7 @@ function harmsOf({ does, displaces, displacesTasksOf, price }: Fix): readonly nu
     price.safeguards.length,
     price.missing - (price.cutOff ?? 0),
     price.missing,
+    hasLeftovers(finalService) && finalService?.stoppedAtMs === undefined,
   ].map(Number)
 }
 

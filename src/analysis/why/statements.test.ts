@@ -150,25 +150,29 @@ describe('the first fix', () => {
   const firstFix = (document, id: string) => /^- (.*)$/m.exec(answer(document, id, ONLY_FIXES).en)?.[1]
 
   it.each([
-    ['fix-time', '/api', /^Give it 384 MB of memory: if done now, 1 of 1 is running at 17.1 s$/],
-    ['spread', '/ledger', /^Add an agent with zone east, .*: if done now, 8 of 8 are running at 60.6 s$/],
-    ['bothroles', '/ledger', /^Also accept resources of role edge: if done now, 6 of 6 are running at 61.1 s$/],
-    ['idle', 'blue', /^Have red suppress offers while idle: if done now, 9 of 9 are running at 65.1 s$/],
-    ['bcsfit', 'ledger', /^Request 1.99 CPUs, and delete and resubmit it: if done now, 2 of 2 .* ledger is down from/],
-    ['bcs-quota', 'arena', /^Raise the limit .* delete and resubmit it: if done now, 4 of 4 .* arena is down from/],
+    ['fix-time', '/api', /^Give it 384 MB of memory: 1 of 1 is running within 2 s$/],
+    ['spread', '/ledger', /^Add an agent with zone east, .*: all 8 are running within a second$/],
+    ['bothroles', '/ledger', /^Also accept resources of role edge: all 6 are running within 2 s$/],
+    ['idle', 'blue', /^Have red suppress offers while idle: all 9 are running within 6 s$/],
+    [
+      'bcsfit',
+      'ledger',
+      /^Lower ledger from 2 CPUs to 1.99 CPUs, and delete and resubmit it: 2 of 2 .* ledger is down from/,
+    ],
+    ['bcs-quota', 'arena', /^Raise the limit .* delete and resubmit it: all 4 .* arena is down from/],
   ])('in %s', (name, id, text) => expect(firstFix(read(name), id)).toMatch(text))
 
   it('adds an agent to the smallest group of a GROUP_BY without a number', () => {
     const document = read('spread')
     document.actions[0].app.constraints = [['zone', 'GROUP_BY']]
-    expect(firstFix(document, '/ledger')).toMatch(/zone east, .* 8 of 8/)
+    expect(firstFix(document, '/ledger')).toMatch(/zone east, .* all 8 /)
   })
 
   it('adds an agent to each group that is short', () => {
     const document = read('spread')
     document.agents.push({ id: 'small', resources: 'cpus:3;mem:8192', attributes: { zone: 'north' } })
     Object.assign(document.actions[0].app, { instances: 12, constraints: [['zone', 'GROUP_BY', '3']] })
-    expect(firstFix(document, '/ledger')).toMatch(/^Add 2 agents.* 12 of 12/)
+    expect(firstFix(document, '/ledger')).toMatch(/^Add 2 agents.* all 12 /)
   })
 
   it('lets an idle framework revive if it has tasks later', () => {
@@ -183,7 +187,7 @@ describe('the first fix', () => {
 it('stops the running instances for a smaller request, whose update would hang behind them', () => {
   const document = cluster([agents(1)], [submit(2000, { id: '/web', cpus: 1, instances: 6 })])
   expect(answer(document, '/web', ONLY_FIXES).en).toMatch(
-    /Request 0.6 CPUs, and let upgrades stop all old instances first \(minimumHealthCapacity 0\): if done now, 6 of 6 .* \/web is down from/,
+    /to 0.6 CPUs, and let upgrades stop all old instances first \(minimumHealthCapacity 0\): all 6 .* \/web is down from/,
   )
 })
 
@@ -196,8 +200,8 @@ describe('a fix of an app with a volume', () => {
   }
 
   it.each([
-    ['is an update if the size stays', { constraints: [['rack', 'IS', 'b']] }, /rack IS b: if done now, 1 of 1/],
-    ['creates it anew for another size', { cpus: 5 }, /4 CPUs, and delete and resubmit it: if done now, 1 of 1 [^;]*$/],
+    ['is an update if the size stays', { constraints: [['rack', 'IS', 'b']] }, /rack IS b: 1 of 1/],
+    ['creates it anew for another size', { cpus: 5 }, /4 CPUs, and delete and resubmit it: 1 of 1 [^;]*$/],
     [
       'comes last if it loses data',
       { cpus: 3, instances: 2 },
@@ -208,7 +212,7 @@ describe('a fix of an app with a volume', () => {
 
 it('submits a refused app again, corrected', () => {
   const document = cluster([agents(1)], [submit(2000, { id: '/web', mem: '2GB' })])
-  expect(answer(document, '/web', ONLY_FIXES).en).toContain('Set mem to 2048, and resubmit it: if done now, 1 of 1')
+  expect(answer(document, '/web', ONLY_FIXES).en).toContain('Set mem to 2048, and resubmit it: 1 of 1')
 })
 
 it('forecasts the loss of a batch job’s tasks, and no end of its wait', () => {

@@ -20,7 +20,11 @@ describe('a forecast', () => {
   it.each([
     ['no-change', 25, '/web is down from 40 s on.'],
     ['lost-acknowledgements', 120, '/web is down from 310 s on; Marathon’s launch timeout kills a task at 310 s.'],
-    ['wrong-host', 80, 'it ends up with 2 instances serving. Why it is still waiting then: a-1 has enough resources'],
+    [
+      'wrong-host',
+      80,
+      '2 of 2 keep serving; 1 instance stays on c-1, which the master cannot reach. Why it is still waiting then: a-1 has enough resources',
+    ],
   ])('gives the final state: %s', (name, seconds, text) => {
     const { en } = answer(name, seconds, 0)
     expect(en).toContain(`If you do nothing, ${text}`)
@@ -37,7 +41,7 @@ describe('a forecast', () => {
     const { en, next } = answer('first-step', 85)
     expect(next?.running).toBe(1)
     expect(en).toContain('If you do nothing, 2 of 3 new instances are healthy at 101.5 s.')
-    expect(en).toContain('Restart agent-3: if done now, the 3 new instances are healthy at 99.5 s')
+    expect(en).toContain('Restart agent-3: the 3 new instances are healthy within 15 s')
     expect(en).toContain(
       'healthy at 68.9 s; /web has only 2 of 3 instances from 46 s to 66 s, is down from 66 s to 68.8 s, and has only 2 of 3 instances from 68.9 s on; it leaves 1 instance missing',
     )
@@ -46,15 +50,15 @@ describe('a forecast', () => {
 
 describe('a fix', () => {
   it.each([
-    ['sick-healthy', 32, 'agent-1: if done now, 1 of 1 is healthy at 38.1 s'],
+    ['sick-healthy', 32, 'agent-1: 1 of 1 is healthy within 7 s'],
     [
       'past-fix',
       60,
       'healthy at 21.3 s; /web has only 1 of 2 instances from 20 s to 21.3 s and from 50 s on; 1 instance is lost later',
     ],
     ['rack-label', 20, 'Add 2 agents (1 with rack a and 1 with rack b), each with 4 CPUs'],
-    ['power-off-and-cut', 120, '3 of 3 are serving at 122.6 s; 1 instance stays cut off'],
-    ['hidden-fix', 100, 'Raise the limit of web to 3 CPUs: if done now, 3 of 3 are running at 101.1 s'],
+    ['power-off-and-cut', 120, 'all 3 are serving within 3 s; 1 instance stays on agent-2'],
+    ['hidden-fix', 100, 'Raise the limit of web to 3 CPUs: all 3 are running within 2 s'],
   ])('states what its trial shows: %s', (name, seconds, text) => {
     expect(answer(name, seconds).en).toContain(text)
   })
@@ -68,7 +72,7 @@ describe('a fix', () => {
   it('counts the surplus instances that it stops', () => {
     const { en, fixes } = answer('stops-count', 115, 1)
     expect(fixes).toMatchObject([{ does: 'healLink', price: { stops: { count: 2, serving: 4 } } }])
-    expect(en).not.toContain('If you do nothing')
+    expect(en).toContain('If you do nothing, it still has 4 instances instead of 3; 2 instances (1 too many) keep')
   })
 
   it('names an app that a later action would end anyway', () => {

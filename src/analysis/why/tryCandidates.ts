@@ -2,10 +2,15 @@
  * Tests proposed changes of a scenario (candidates), to find those that help a waiting app or framework (fixes).
  * A `Trial` simulates one run and watches it for the wanted launch. `fixOf` compares that with waiting.
  */
-import type { Fix, FixLabel, Remedies } from '#model/fixes.ts'
+import { isObstacle } from '#facts/waits/causeClasses.ts'
+import { diagnose } from '#facts/why/explain.ts'
+import type { Fix, Remedies, TriedChange } from '#model/fixes.ts'
+import { SAME_EVENT_MS } from '#model/next.ts'
+import { hasLeftovers } from '#model/service.ts'
 import type { Change } from './changes/change.ts'
 import type { Plan } from './plan.ts'
 import { compareHarm, isHarmless } from './price.ts'
+import type { Trial } from './trial.ts'
 import { type Controls, fixOf, startTrial } from './verdict.ts'
 
 const MAX_FIXES = 5
@@ -25,7 +30,9 @@ export interface Search extends Controls {
 export function* tryCandidates(search: Search) {
   const { plan, runs, waiting, isBudgetSpent, baseResult } = search
   const fixes = new Map<Fix, Change>()
-  const tried: FixLabel[] = []
+  const tried: TriedChange[] = []
+  // A change that stops the leftovers later than the scheduler gives them up must not displace a faster one.
+  const slowFixes = new Map<Fix, Change>()
   let changesSkipped = plan.skipped
   let lastFailure: string | undefined // Why a task that a candidate had launched did not stay up.
   for (const [index, candidate] of plan.candidates.entries()) {
@@ -41,12 +48,25 @@ export function* tryCandidates(search: Search) {
     yield { ...baseResult, fixes: leastHarmful(fixes), changesTried, changesPlanned: changesTried + candidatesLeft }
     const trial = yield* startTrial(plan, runs, candidate.document)
     if (!trial) continue
-    tried.push(candidate.change.label)
+    tried.push({ ...candidate.change.label, ...obstacleAfterRefusal(plan, trial) })
     lastFailure = trial.failureAfterLaunch?.message || lastFailure
     const fix = yield* fixOf(plan, candidate, trial, search)
-    if (fix && isWorthListing(fix, candidate.change, fixes)) fixes.set(fix, candidate.change)
+    if (!fix) continue
+    const isSlow = plan.leavesLeftovers && (fix.observed?.atMs ?? fix.launchesAtMs) > plan.waitEndsAtMs + SAME_EVENT_MS
+    const known = isSlow ? slowFixes : fixes
+    if (isWorthListing(fix, candidate.change, known)) known.set(fix, candidate.change)
   }
+  if ([...fixes.keys()].every(({ finalService }) => hasLeftovers(finalService)))
+    for (const [fix, change] of slowFixes) fixes.set(fix, change)
   return { fixes: leastHarmful(fixes), tried, changesSkipped, lastFailure }
+}
+
+/** A correction that gets a refused app accepted is needed, even if the app then waits for something else. */
+function obstacleAfterRefusal({ problem, goal, owner }: Plan, trial: Trial): Pick<TriedChange, 'obstacle'> {
+  if (problem.explanation.why !== 'NotDeployed' || trial.launchesAtMs !== null) return {}
+  const { why, facts } = diagnose(trial.moment, goal.subject)
+  const isAccepted = why !== null && why !== 'NotDeployed'
+  return isAccepted && isObstacle(why) ? { obstacle: { why, facts, scheduler: owner.framework } } : {}
 }
 
 /** Each fix with the change that was proposed for it. */

@@ -36,7 +36,7 @@ it('counts all outages of a loop that a later action repairs', () => {
 it('joins two equally deep dips of a fix, and counts a deletion as an outage', () => {
   const { en, fixes } = ask(read('two-equal-dips'), 70, FULL_BUDGET)
   expect(en).toContain('/web has as few as 1 of 3 instances from 70 s to 81.1 s')
-  expect(en).toMatch(/delete and resubmit it: .* at 87.7 s; \/web is down from 70 s to 80.6 s/)
+  expect(en).toMatch(/delete and resubmit it: .* within 18 s; \/web is down from 70 s to 80.6 s/)
   expect(fixes.at(-1).price.outageMs).toBeGreaterThan(10_000)
 })
 
@@ -68,8 +68,8 @@ it('does not blame a queued instance of the old version once the new ones have a
 
 it('says "ready" only in a deployment', () => {
   const { en } = ask(read('ready-after-drain'), 90, FULL_BUDGET)
-  expect(en).toContain('Reactivate agent-1: if done now, 2 of 2 are running at 91.1 s')
-  expect(en).toContain('(minimumHealthCapacity 0): if done now, 2 of 2 are ready at 131.1 s')
+  expect(en).toContain('Reactivate agent-1: 2 of 2 are running within 2 s')
+  expect(en).toContain('(minimumHealthCapacity 0): 2 of 2 are ready within 42 s')
 })
 
 it('calls a constraint on the region a move', () => {

@@ -29,7 +29,7 @@ describe('explain', () => {
     expect(await shell.run('explain', 'full.json', '--app', '/big', '--at', '15')).toBe(0)
     const result = JSON.parse(shell.out) as Record<string, unknown>
     const keys =
-      'app at scheduler waiting since instances why obstacles closest failures funnel funnelLastOffers offers refusals filters next fixes launchesAnywayAtMs changesTried facts asks agents'
+      'app at scheduler waiting since instances why obstacles closest failures funnel funnelLastOffers offers refusals filters next finalService fixes launchesAnywayAtMs changesTried facts asks agents'
     expect(Object.keys(result)).toEqual(keys.split(' '))
     expect(result).toMatchObject({ app: '/big', at: 15_000, why: 'InsufficientCpus' })
   })

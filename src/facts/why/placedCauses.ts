@@ -21,8 +21,9 @@ import type { PlacedInstance } from './instances.ts'
 import { launchCause } from './launchCause.ts'
 import { awaitedStops, pendingStopFacts } from './pendingStop.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
+import { awaitsRecoveredId } from './registrations.ts'
 import { taskHistoryStepAt } from './taskReality.ts'
-import { unreachableCause } from './unreachableCause.ts'
+import { hasAgentReturned, unreachableCause } from './unreachableCause.ts'
 import { type Cause, countedTasks, firstCause } from './cause.ts'
 
 /** The first that applies wins. The caller has already tested `notRescheduled` and `stuckStopCause`. */
@@ -205,14 +206,20 @@ function oldVersion(_moment: TraceMoment, { appState, runningOld, awaitingOfferC
 }
 
 /** Cause while a task's last update is lost or late: the scheduler replaces no instance that it believes to run. */
-function missedUpdate(_moment: TraceMoment, workload: PendingWorkload): Cause | null {
+function missedUpdate(moment: TraceMoment, workload: PendingWorkload): Cause | null {
   const { endsMissedByScheduler = [], endsMissedByMaster = [], framework, awaitingOfferCount } = workload
   const missed = endsMissedByScheduler.length > 0 ? endsMissedByScheduler : endsMissedByMaster
-  const { agent, task } = missed[0] ?? {}
-  if (!agent || !task || awaitingOfferCount > 0) return null
+  const [instance] = missed
+  if (!instance || awaitingOfferCount > 0) return null
+  const { agent, task } = instance
   // The code names the link that lost the update: from the master to the scheduler, or from the agent to the master.
   const why = endsMissedByScheduler.length > 0 ? 'MasterUnreachable' : 'Unreachable'
-  return { why, facts: { framework, agent, task, ...countedTasks(missed), how: 'missed' } }
+  const facts: WhyFacts = { framework, agent, task, ...countedTasks(missed), how: 'missed' }
+  if (why !== 'Unreachable' || !hasAgentReturned(moment, instance)) return { why, facts }
+  // An agent with a new id knows nothing of its earlier tasks, and sends no update.
+  const isAwaited = awaitsRecoveredId(moment.trace, agent, moment.ordinal)
+  const timeout = isAwaited && { ms: moment.scenario.master.agentReregisterTimeoutMs }
+  return { why, facts: { ...facts, returned: true, ...timeout } }
 }
 
 /**

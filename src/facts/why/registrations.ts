@@ -69,6 +69,12 @@ export function hasOtherRegistration(trace: TraceStore, agent: string, machine: 
   return others.some((other) => stateIndex(trace).at(other, ordinal)?.state.startsWith('register'))
 }
 
+/** Whether a restarted master still waits for an id of this agent, which it knows from its registry. */
+export function awaitsRecoveredId(trace: TraceStore, agent: string, ordinal: number): boolean {
+  const machines = machinesAt(trace, 'agent', agent, ordinal)
+  return machines.some((machine) => stateIndex(trace).at(machine, ordinal)?.state === 'recovered')
+}
+
 const MAX_STATES_SEARCHED = 10_000
 
 /** Whether an agent is connected at `ordinal` under an id that it got after the record `sinceOrdinal`. */

@@ -71,7 +71,7 @@ export function unreachableCause(moment: TraceMoment, workload: PendingWorkload)
   return { why: 'Unreachable', facts, since: unreachableSince(moment, agent) ?? moment.at }
 }
 
-function hasAgentReturned(moment: TraceMoment, { agent, task }: PlacedInstance): boolean {
+export function hasAgentReturned(moment: TraceMoment, { agent, task }: PlacedInstance): boolean {
   const launchOrdinal = historyOf(moment).tasksWithId(task, moment.ordinal).at(-1)?.steps[0]?.ordinal ?? Infinity
   // The master also assigns a new id if its answer cannot reach the agent.
   return hasNewAgentId(moment.trace, agent, launchOrdinal, moment.ordinal) && unreachableSince(moment, agent) === null

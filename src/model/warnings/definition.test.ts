@@ -47,6 +47,7 @@ it.each([
   [[group({ apps: [app(docker({}, ONCE))] })], /^\/apps\/0\/container\/portMappings: Marathon deletes/],
   [[submit({ ...MAPPED, portDefinitions: [{ port: 8088 }], requirePorts: true })], /^\/portDefinitions: .*"hostPort"/],
   [[submit({ ...docker({ network: 'BRIDGE' }), ports: [8088] })], /^\/ports: outside host networking/],
+  [[submit({ ...MAPPED, ports: [10_001], requirePorts: true })], /^\/requirePorts: outside host networking/],
   [[submit(MAPPED), update({ requirePorts: true })], /^\/requirePorts: outside host networking/],
   [[group({ apps: [app({ ...MAPPED, ports: [80] })] })], /^\/apps\/0\/ports: outside host networking/],
   [[submit({ dependencies: ['/db'] })], /^\/dependencies\/0: no app or group here has the id "\/db"/],

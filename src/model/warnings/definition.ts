@@ -56,7 +56,9 @@ function ignoredPortKey(document: JsonDocument, { pod }: App): string | undefine
   const fixedPorts = writtenPorts(document).filter((port) => port !== 0)
   if (fixedPorts.some((port) => !mappings.some(({ servicePort }) => servicePort === port)))
     return document['portDefinitions'] ? 'portDefinitions' : 'ports'
-  return document['requirePorts'] === true && fixedPorts.length === 0 ? 'requirePorts' : undefined
+  // Only Marathon's own responses have both lists.
+  const isSavedApp = fixedPorts.length > 0 && 'ports' in document && 'portDefinitions' in document
+  return document['requirePorts'] === true && !isSavedApp ? 'requirePorts' : undefined
 }
 
 /** Source: AppNormalization.scala, maybeDropPortMappings; PortsMatcher.scala, createPortsResources. */

@@ -4,7 +4,7 @@
  *     /web has been waiting since 2 s: 1 of 3 running at 60 s.
  *     (the cause, and what happens next)
  *     Any of these changes helps; each was tried on this run:
- *     - (a change to the scenario): if done now, 3 of 3 are running at 62 s
+ *     - (a change to the scenario): all 3 are running within 2 s
  *
  * If the wait ends by itself, what happens next comes first.
  *
@@ -25,7 +25,7 @@ import { failureSentences, hasNoTasksLeft } from '../text/failureText.ts'
 import { priceText, fixText, joinClauses, effectText, triedText } from '../text/fixText.ts'
 import { frameworkName } from '../text/names.ts'
 import { endsByItself, hasForecast, nextText, withoutFixText } from '../text/nextText.ts'
-import { leadsWithCount, statusDetails } from '../text/statusText.ts'
+import { isRelaunching, leadsWithCount, statusDetails } from '../text/statusText.ts'
 import {
   assumedClusterText,
   assumptionTexts,
@@ -107,6 +107,7 @@ function statusKey(subject: Subject, findings: Findings & Remedies) {
   if (findings.why === 'NotDeployed') return serves ? 'leftBehind' : 'missing'
   if (waiting && upgradeEndsAtMs !== undefined) return isRollingBack(findings.census) ? 'rollingBack' : 'upgrading'
   if (leadsWithCount(findings)) return 'count'
+  if (waiting && isRelaunching(findings)) return 'failing'
   return waiting ? 'waiting' : 'running'
 }
 

@@ -49,6 +49,7 @@ function placeholderOf(formats: NamingFormats, [name, value]: [string, unknown],
     case 'resources':
       return ['amount', capacityText(formats, text)]
     case 'alsoShort':
+    case 'before':
       return [name, capacityText(formats, text)]
     case 'mb':
       return ['amount', exactSizeText(formats, value)]
@@ -69,6 +70,12 @@ export function agentsText(formats: NamingFormats, ids: readonly string[]): stri
   const all = [...new Set(ids)].sort(naturalOrder)
   if (all.length > 2) return whyTranslator(formats)('agents', { count: all.length })
   return formats.list(all.map((id) => formats.names?.agent(id) ?? id))
+}
+
+/** `25, 465, 587` becomes `25, 465, and 587`. `count` selects the plural form. */
+export function portParams(formats: Pick<Formats, 'list'>, ports: string | number) {
+  const numbers = String(ports).split(/, ?/)
+  return { port: formats.list(numbers), count: numbers.length }
 }
 
 /** In English, the second number of CPUs in a sentence has no unit: “may use 2 CPUs, and 2 are in use”. */

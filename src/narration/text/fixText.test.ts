@@ -12,11 +12,19 @@ it.each([
   expect(priceText(wordsFor('en', 'chapters'), fix)).toBe(text)
 })
 
-it('gives the time of an effect as a delay while the clock is running', () => {
-  const observed = { running: 3, wanted: 3, atMs: 21_400 }
-  const fix = { does: 'addAgent', facts: {}, fromMs: 21_200, observed, price: {} }
-  const now = { census: { groups: [], rows: [] }, instances: { wanted: 3 } }
-  const textOf = (hasClockMoved) => effectText(wordsFor('en', 'chapters'), fix, 21_200, now, { hasClockMoved })
-  expect(textOf(true)).toMatch(/^if done now, 3 of 3 are running 0\.2\ss later$/)
-  expect(textOf(false)).toMatch(/^if done now, 3 of 3 are running at 21\.4\ss$/)
+it.each([
+  [21_200, 21_400, 'all 3 are running within a second'],
+  [21_200, 22_201, 'all 3 are running within 2 s'],
+  [3000, 7100, 'if done at 3 s, all 3 are running at 7.1 s'],
+])('gives a duration for a fix that acts now, and a time for one in the past: %i to %i ms', (fromMs, atMs, text) => {
+  const finalService = { fromMs: atMs - 20, serving: 3, wanted: 3, remains: [] }
+  const fix = { does: 'addAgent', facts: {}, fromMs, observed: { running: 3, wanted: 3, atMs }, finalService }
+  const now = { census: { groups: [] }, instances: { wanted: 3 } }
+  expect(effectText(wordsFor('en', 'chapters'), fix, 21_200, now).replaceAll('\u00a0', ' ')).toBe(text)
+})
+
+it('does not say that instances keep serving if the simulation stopped early', () => {
+  const finalService = { remains: [{ kind: 'old', count: 2 }], stoppedAtMs: 64_000 }
+  const fix = { does: 'ask', facts: {}, finalService, displacesTasksOf: [], price: { safeguards: [], missing: 0 } }
+  expect(priceText(wordsFor('en', 'chapters'), fix)).toMatch(/^2 old instances are still serving at 64\ss, where/)
 })

@@ -12,12 +12,12 @@ import {
   type FixFacts,
   type FixLabel,
   FIX_WITH_ADDED_AGENT,
-  type Observation,
+  type TriedChange,
 } from '#model/fixes.ts'
-import { oldServingCount } from '#model/headcount.ts'
 import type { InstanceFindings } from '#facts/why/instanceFindings.ts'
-import type { NamingFormats } from './whyText.ts'
-import { factsToParams, capacityText, exactSizeText, whyTranslator } from './factText.ts'
+import { type NamingFormats, whyText } from './whyText.ts'
+import { factsToParams, capacityText, exactSizeText, portParams, whyTranslator } from './factText.ts'
+import { remainsClauses, resultText } from './finalServiceText.ts'
 import { harmClauses } from './harmText.ts'
 
 type Key = keyof TextsOf<'fixes'>
@@ -31,8 +31,13 @@ export function fixText(words: NamingFormats, fix: FixLabel): string {
 const MAX_NAMED_CHANGES = 4
 
 /** Names the changes that were tried in vain. Others, or several together, might still help. */
-export function triedText(words: NamingFormats, tried: readonly FixLabel[]): string {
+export function triedText(words: NamingFormats, tried: readonly TriedChange[]): string {
   const sayWhy = whyTranslator(words)
+  const partial = tried.find(({ obstacle }) => obstacle)
+  if (partial?.obstacle) {
+    const { why, facts, scheduler } = partial.obstacle
+    return sayWhy('tried.partly', { change: fixText(words, partial), cause: whyText(words, why, facts, scheduler) })
+  }
   const labels = [...new Set(tried.map((label) => fixText(words, label)))]
   const count = labels.length - MAX_NAMED_CHANGES
   const named = count > 1 ? [...labels.slice(0, MAX_NAMED_CHANGES), sayWhy('tried.more', { count })] : labels
@@ -69,7 +74,7 @@ function addedAgentText(words: NamingFormats, facts: FixFacts): string {
     field && say(words, values === count ? 'agent.own' : 'agent.oneOf', { field, count: values }),
     ...requiredByConstraint,
     disk && say(words, 'agent.disk', { disk, amount: exactSizeText(words, diskMb) }),
-    port && say(words, 'agent.port', { port }),
+    port && say(words, 'agent.port', portParams(words, port)),
     resources && capacityText(words, String(resources)),
   ]
   const shares = Array.from(String(facts['shares'] ?? '').matchAll(/^(\d+):(.+)/gm), ([, agents, value = '']) =>
@@ -100,96 +105,22 @@ function partText(words: NamingFormats, { does, facts }: FixLabel): string {
   const texts: Readonly<Record<string, Sentence>> = words.sentencesOf('fixes')
   const variant = facts['how']
   const template = texts[`fix.${does}.${variant}`] ?? texts[`fix.${does}`] ?? does
-  return words.say(template, factsToParams(words, facts))
+  const ports = facts['port'] && { ports: say(words, 'agent.port', portParams(words, facts['port'])) }
+  return words.say(template, { ...factsToParams(words, facts), ...ports })
 }
 
 /** These go back to the old definition, so their instances are not called new. */
 const ROLLBACKS: ReadonlySet<string> = new Set(['rollBack', 'cancelUpgrade'])
 
-/** After these, the instances that were cut off may count again. */
-const RECONNECTIONS: ReadonlySet<string> = new Set([
-  'healLink',
-  'healAndRestart',
-  'healAndRestartAgent',
-  'restartAgent',
-])
-
-/** "if done at 3 s, 3 of 3 are running at 7.1 s". `atMs` is the time that the user asked about, and `now` its counts. */
-export function effectText(
-  words: NamingFormats,
-  fix: Fix,
-  atMs: number,
-  now: InstanceFindings,
-  { hasClockMoved = false } = {},
-): string {
-  const { fromMs, observed } = fix
+/** "all 3 are running within a second", or "if done at 3 s, all 3 are running at 7.1 s". `now`: the counts at `atMs`. */
+export function effectText(words: NamingFormats, fix: Fix, atMs: number, now: InstanceFindings): string {
+  const { fromMs, observed, finalService } = fix
   const isNow = fromMs >= Math.floor(atMs)
-  const kinds = [fix, ...(fix.also ?? [])].map(({ does }) => does)
-  const keepsCut = isNow && !kinds.some((does) => RECONNECTIONS.has(does))
-  const isPlain = observed && (observed.app !== undefined || kinds.some((does) => ROLLBACKS.has(does)))
-  // While the clock runs, the time of the trial's result soon lies in the past.
-  const sinceMs = isNow && hasClockMoved ? atMs : null
-  const options = { keepsCut, keptOld: fix.price.old, sinceMs }
-  const result = resultText(words, observed, fix.launchesAtMs, isPlain ? null : now, options)
-  if (isNow) return say(words, 'now', { result })
+  const isRollback = [fix, ...(fix.also ?? [])].some(({ does }) => ROLLBACKS.has(does))
+  const times = { doneMs: observed?.atMs ?? fix.launchesAtMs, sinceMs: isNow ? fromMs : undefined }
+  const result = resultText(words, { finalService, observed, isRollback, ...times }, now)
+  if (isNow) return result
   return say(words, fromMs === 0 ? 'fromStart' : 'replays', { from: words.number(fromMs / 1000, 1), result })
-}
-
-/** The end of such a deployment does not prove that its instances have stopped. */
-const isStopping = ({ census, facts }: InstanceFindings): boolean =>
-  !census.isBatch && (facts?.how === 'stuck' || facts?.deleting === true)
-
-const cutOffGroups = (now: InstanceFindings | null) =>
-  now?.census.groups.filter(({ kind, old }) => kind === 'cutOff' && !old) ?? []
-
-interface ResultOptions {
-  /** No agent comes back. */
-  readonly keepsCut?: boolean
-  /** The old instances that keep serving after a fix, which may itself begin the upgrade. */
-  readonly keptOld?: number | undefined
-  /** If set, the time is given as a delay after this one. */
-  readonly sinceMs?: number | null
-}
-
-function whenText(words: NamingFormats, atMs: number, sinceMs: number | null): string {
-  if (sinceMs === null) return say(words, 'when.at', { at: words.number(atMs / 1000, 1) })
-  return say(words, 'when.later', { seconds: words.number(Math.max(0, atMs - sinceMs) / 1000, 1) })
-}
-
-/**
- * States an observation. Without one, the wait ends at `waitEndsAtMs` although no more instances run. If other instances
- * serve `now` than those of the newest version on reachable agents, it says which it counts.
- */
-export function resultText(
-  words: NamingFormats,
-  observed: Observation | undefined,
-  waitEndsAtMs: number,
-  now: InstanceFindings | null,
-  { keepsCut = true, keptOld = 0, sinceMs = null }: ResultOptions = {},
-): string {
-  const when = whenText(words, observed?.atMs ?? waitEndsAtMs, sinceMs)
-  if (!observed) return say(words, now && isStopping(now) ? 'deploymentEnds' : 'waitEnds', { when })
-  const { running: count, wanted, check } = observed
-  const app = observed.name ?? observed.app ?? ''
-  const params = { when, count, wanted, app, state: say(words, `state.${check ?? 'running'}`) }
-  const cutOff = cutOffGroups(now)
-  // A queue's wanted number shrinks as its tasks finish or are written off.
-  if (now?.census.isBatch && wanted < now.instances.wanted)
-    return say(words, cutOff.length > 0 ? 'runs.tasks.reachable' : 'runs.tasks', params)
-  if (now && oldServingCount(now.census) + keptOld > 0)
-    return say(words, count === wanted && wanted === now.instances.wanted ? 'runs.allNew' : 'runs.new', params)
-  if (!now || cutOff.length === 0) return say(words, app ? 'runs.app' : 'runs', params)
-  const { instances, census } = now
-  const { serving = -1 } = observed
-  // If all wanted instances serve already, the gain is that the master can reach them.
-  if (instances.serving < wanted && serving >= count && serving <= wanted)
-    return say(words, 'runs', { ...params, count: serving, state: say(words, 'state.serving') })
-  const isComplete = !census.isBatch && count === wanted && wanted === instances.wanted && instances.serving >= wanted
-  const areReplaced = isComplete && keepsCut && cutOff.every(({ reach }) => reach === 'cut')
-  const missing = wanted - instances.running
-  return areReplaced && missing > 0
-    ? say(words, 'runs.replacements', { ...params, count: missing })
-    : say(words, 'runs.reachable', params)
 }
 
 /** A running upgrade spends kills on its queued instances, so it may stop fewer than the new setting lets the next one. */
@@ -205,13 +136,14 @@ function laterUpgradeTexts(words: NamingFormats, fix: Fix): readonly string[] {
 
 /** Names the fix's price, and the apps and batch frameworks that lose tasks to it. Null if it costs nothing. */
 export function priceText(words: NamingFormats, fix: Fix): string | null {
-  const { harms, reverts, deletes, abandons, safeguards, removes = [], cutOff = 0, old = 0, orphans } = fix.price
+  const { harms, reverts, deletes, abandons, safeguards, removes = [], cutOff = 0, old = 0 } = fix.price
   const missing = fix.price.missing - cutOff - old
   const { wanted = Infinity, running = 0 } = fix.observed ?? {}
   const neverUp = Math.min(missing, Math.max(0, wanted - running))
   const { displacesTasksOf: jobs } = fix
   const isVolumeNamed = harms?.some(({ losesVolume }) => losesVolume)
   const texts = [
+    ...remainsClauses(words, fix.finalService),
     ...(fix.observed?.assumesKeptPull ? [say(words, 'price.keptPull')] : []),
     ...(reverts ? [say(words, 'price.reverts', { names: words.list(reverts) })] : []),
     ...(deletes ? [say(words, 'price.deletes', { names: words.list(deletes) })] : []),
@@ -221,9 +153,6 @@ export function priceText(words: NamingFormats, fix: Fix): string | null {
     ...safeguards.filter((one) => one !== 'volumes' || !isVolumeNamed).map((one) => say(words, `price.${one}`)),
     ...removes.map((setting) => say(words, `removes.${setting}`)),
     ...(neverUp > 0 ? [say(words, 'price.missing', { count: neverUp })] : []),
-    ...(old > 0 ? [say(words, 'price.old', { count: old })] : []),
-    ...(orphans ? [say(words, 'price.orphans', { count: orphans })] : []),
-    ...(cutOff > 0 ? [say(words, 'price.cutOff', { count: cutOff })] : []),
     ...(missing > neverUp ? [say(words, 'price.lostLater', { count: missing - neverUp })] : []),
     ...(jobs.length > 0 ? [say(words, 'displacesTasksOf', { count: jobs.length, names: words.series(jobs) })] : []),
   ]

@@ -14,6 +14,7 @@ import { INSUFFICIENT, insufficientResource, SCALARS, type ScalarName } from '#m
 import type { WhyFacts } from '#model/whyFacts.ts'
 import type { Workload } from '#facts/history/types.ts'
 import { sizeText } from './amounts.ts'
+import { portParams } from './factText.ts'
 import { parsePortDemand, togetherText } from './whyText.ts'
 import type { Diagnosis } from '#facts/why/explain.ts'
 import type { Phrases } from './phrases.ts'
@@ -82,10 +83,10 @@ function combinedNeedOrDiskText(phrases: Phrases, facts: WhyFacts): string | nul
 /** Frequent cases that have plainer words than their cause's general text. */
 function commonCaseText(phrases: Phrases, why: Why, facts: WhyFacts): string | null {
   const { needed = '', offered = '', how, agent, port, others } = facts
-  if (port && how === 'systemPort') return phrases.t('why.port.system', { port })
-  if (port) return phrases.t('why.port.role', { port, role: others ?? offered })
+  if (port && how === 'systemPort') return phrases.t('why.port.system', portParams(phrases.words, port))
+  if (port) return phrases.t('why.port.role', { ...portParams(phrases.words, port), role: others ?? offered })
   const fixedPort = why === 'InsufficientPorts' && parsePortDemand(needed).port
-  if (fixedPort) return phrases.t('why.port', { port: fixedPort })
+  if (fixedPort) return phrases.t('why.port', portParams(phrases.words, fixedPort))
   const ahead = !facts.byRole && facts.lowerShares?.split(', ')
   if (ahead)
     return phrases.t('why.lowerShares', { count: ahead.length, framework: phrases.namesOrCount(ahead, 'frameworks') })

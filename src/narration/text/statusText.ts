@@ -1,5 +1,6 @@
 /** Chooses how the status of an answer begins, for `explain` and the Why? dialog. */
 import type { Findings, OutsideScheduler } from '#model/explanation.ts'
+import { isLaunchFailure } from '#model/failureKind.ts'
 import { oldServingCount, versionsBeforeRollback } from '#model/headcount.ts'
 import { censusClauses, statusIn } from './censusText.ts'
 import { censusTranslator } from './factText.ts'
@@ -12,6 +13,11 @@ export function leadsWithCount(findings: Findings): boolean {
   if (findings.facts.how === 'disconnected' || findings.census.outside) return true
   if (findings.waiting) return findings.since !== null && serving > 0 && serving >= wanted
   return serving > wanted || status.groups.length > 0
+}
+
+/** In a crash loop, each attempt that runs for a moment ends the wait, so `since` is only the time of the last crash. */
+export function isRelaunching({ failures }: Findings): boolean {
+  return failures !== null && failures.looping && !isLaunchFailure(failures.kind)
 }
 
 /** The sentences between the count and the cause. */

@@ -6,11 +6,12 @@
 import type { Params, Words } from '#content/locales/words.ts'
 import type { AssumedCluster, Findings, Misfit, Why } from '#model/explanation.ts'
 import type { CensusGroup } from '#model/headcount.ts'
+import { quantities, resourcesOf, toMilli } from '#model/resources.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { withAllowedValues } from './allowedText.ts'
 import { frameworkName } from './names.ts'
-import { agentsText, factsToParams, capacityText, exactSizeText, whyTranslator } from './factText.ts'
+import { agentsText, factsToParams, capacityText, exactSizeText, portParams, whyTranslator } from './factText.ts'
 import { causeTextKey, sideFactNames } from './whyTextKeys.ts'
 
 /** A language's formatters of numbers, times and lists: its `Words` without the lookup of texts. */
@@ -56,6 +57,7 @@ export function whySentences(
     ),
     ...(why === 'HeldByOthers' && frameworksParams(words, facts.framework ?? '')),
     ...(facts.agents && { [facts.unreachable ? 'unreachable' : 'agent']: agentsText(words, facts.agents) }),
+    ...(facts.port && portParams(words, facts.port)),
     ...(facts.allowedValues && { message: withAllowedValues(say, facts.message ?? '', facts.allowedValues) }),
   }
   const sideParams = {
@@ -146,7 +148,9 @@ export function parsePortDemand(needed: string): { readonly port: string; readon
 /** The key's `.any` variant is used if no fixed port is needed. */
 function portText(words: NamingFormats, key: string, params: Params): string {
   const { port, count } = parsePortDemand(String(params['needed'] ?? ''))
-  return whyTranslator(words)(port === '' ? `${key}.any` : key, { ...params, needed: port, count })
+  if (port === '') return whyTranslator(words)(`${key}.any`, { ...params, count })
+  const ports = portParams(words, port)
+  return whyTranslator(words)(key, { ...params, needed: ports.port, count: ports.count })
 }
 
 /** `a: 4, b: 2` becomes `4 instances in “a”, 2 instances in “b”`. A long list ends in an ellipsis. */
@@ -164,7 +168,7 @@ function needTexts(words: NamingFormats, needs: string): readonly string[] {
     const [name = '', amount] = part.split(':')
     const isDiskType = name === 'mount' || name === 'path'
     if (isDiskType) return say('needs.disk', { disk: name, size: exactSizeText(words, amount) })
-    if (name === 'ports') return amount ? say('needs.port', { port: amount }) : say('needs.ports')
+    if (name === 'ports') return amount ? say('needs.port', portParams(words, amount)) : say('needs.ports')
     return capacityText(words, part)
   })
 }
@@ -183,20 +187,28 @@ export function factsWithoutFailureMessage({ facts, failures }: Pick<Findings, '
 }
 
 /** A misfit, which the texts call an obstacle, is a need that an agent does not meet: "4 CPUs needed, 2 free". */
-function misfitText(words: NamingFormats, { reason, needed = '', offered = '', disk }: Misfit): string {
+function misfitText(words: NamingFormats, { reason, needed = '', offered = '', disk }: Misfit, free: string): string {
   const say = whyTranslator(words)
   const resource = insufficientResource(reason)
   if (disk !== undefined) return say('obstacle.InsufficientDisk.typed', { disk })
-  if (resource !== undefined) return say('obstacle.Insufficient', factsToParams(words, { resource, needed, offered }))
+  if (resource !== undefined) {
+    const inAnyRole = quantities(resourcesOf(free).filter(({ source }) => source === undefined)).get(resource) ?? 0
+    const key = inAnyRole > toMilli(Number(offered)) ? 'obstacle.Insufficient.role' : 'obstacle.Insufficient'
+    return say(key, factsToParams(words, { resource, needed, offered }))
+  }
   if (reason === 'InsufficientPorts') return portText(words, 'obstacle.InsufficientPorts', { needed })
   return say(`obstacle.${reason}`, { needed, offered })
 }
 
 /** Lists all unmet needs on the closest agent; null for a single one, which the cause already names. */
-export function obstaclesText(words: NamingFormats, { closest }: Pick<Findings, 'closest'>): string | null {
-  if (!closest || closest.misfits.length < 2) return null
-  const { agent, misfits } = closest
-  const all = misfits.map((misfit) => misfitText(words, misfit)).join(whyTranslator(words)('obstacles.and'))
+export function obstaclesText(
+  words: NamingFormats,
+  { closest, facts }: Pick<Findings, 'closest' | 'facts'>,
+): string | null {
+  // On the agent `unaccepted`, all misfits come from one obstacle: the roles that the app accepts.
+  if (!closest || closest.misfits.length < 2 || closest.agent === facts.unaccepted) return null
+  const { agent, misfits, free } = closest
+  const all = misfits.map((misfit) => misfitText(words, misfit, free)).join(whyTranslator(words)('obstacles.and'))
   return whyTranslator(words)('obstacles', { agent, count: misfits.length, all })
 }
 

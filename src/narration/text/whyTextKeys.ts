@@ -42,6 +42,9 @@ function variantsOf(why: Why, facts: WhyFacts): readonly (string | undefined)[] 
     case 'NotReady':
     case 'KillUnanswered': // `check` says why the instance does not respond, such as that its agent is 'cutOff'.
       return [facts.check, subcase]
+    case 'Unreachable': // An agent that has `returned` with a new id sends no update. The master waits `ms` for the old.
+      if (subcase !== 'missed' || !facts.returned) return [subcase]
+      return [facts.ms === undefined ? 'formerId' : 'awaitsFormerId']
     case 'QuotaLimit':
       return [subcase, facts.reserved && 'reserved']
     case 'AgentsUnavailable': // `standing` is the agent's state, such as 'draining'.

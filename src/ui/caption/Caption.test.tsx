@@ -188,7 +188,7 @@ describe('an app in trouble', { tags: 'long' }, () => {
     ['bothroles', /^Also accept resources of role edge/, 6],
   ])('has a fix that acts now, and reaches the stated count: %s', async (name, fix, count) => {
     const { press, firstApp } = await captionOf(storedCase(name))
-    expect(screen.getByRole('button', { name: fix }).textContent).toContain(`if done now, ${count} of ${count} are`)
+    expect(screen.getByRole('button', { name: fix }).textContent).toContain(`all ${count} are running within`)
     await press(fix)
     expect(firstApp().running).toBe(count)
   })
@@ -224,7 +224,7 @@ describe('an app in trouble', { tags: 'long' }, () => {
       ],
       untilMs: 200_000,
     })
-    expect(textOf()).toContain('its next reconciliation, and the replacement is running at 616')
+    expect(textOf()).toContain('its next reconciliation, and 3 instances are serving instead of 2 at 616')
     await press(/^Wait until 616/)
     expect([Math.round(at() / 1000), firstApp().running]).toEqual([616, 2])
     expect(actions()).not.toContain('crashMaster')

@@ -4,6 +4,7 @@ import { withoutActionsAfter } from '#analysis/why/laterActions.ts'
 import { isAlive } from '#facts/history/instances.ts'
 import { historyOf } from '#facts/history/history.ts'
 import { stepAt } from '#facts/history/steps.ts'
+import type { TraceMoment } from '#facts/trace/moment.ts'
 import { agentsOutOfReach } from '#facts/why/connections.ts'
 import { explain } from '#facts/why/explain.ts'
 import type { Explanation } from '#model/explanation.ts'
@@ -11,7 +12,17 @@ import type { Fix } from '#model/fixes.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 
-const FOLLOW_MS = 300_000
+export const FOLLOW_MS = 300_000
+
+let lastRun: { readonly json: string; readonly end: TraceMoment } | undefined
+
+/** The checks of one fix share their run. */
+export function runUntil(document: ScenarioDocument, untilMs: number): TraceMoment {
+  const json = JSON.stringify(document)
+  if (lastRun?.json !== json || lastRun.end.at < untilMs)
+    lastRun = { json, end: momentOf({ ...document, untilMs }, untilMs) }
+  return lastRun.end
+}
 
 /**
  * What goes wrong after the time at which a fix promises its count; null if nothing does. No task that counts then may
@@ -22,10 +33,7 @@ export function relapseAfter(fix: Fix, document: ScenarioDocument, asked: Explan
   if (!patched.ok) throw new Error(patched.error.message)
   const fromMs = Math.max(asked.at, fix.observed?.atMs ?? fix.launchesAtMs)
   const untilMs = Math.ceil(fromMs + FOLLOW_MS)
-  const end = momentOf(
-    { ...withoutActionsAfter(document, asked.at, patched.value as ScenarioDocument), untilMs },
-    untilMs,
-  )
+  const end = runUntil(withoutActionsAfter(document, asked.at, patched.value as ScenarioDocument), untilMs)
   const momentAt = (at: number) => ({ ...end, at, ordinal: end.trace.ordinalAt(at) })
   const start = momentAt(fromMs)
   const outOfReach = agentsOutOfReach(start)
@@ -33,7 +41,7 @@ export function relapseAfter(fix: Fix, document: ScenarioDocument, asked: Explan
     .tasks.filter(({ framework, app }) => framework === asked.scheduler && (!('app' in asked) || app === asked.app))
     .filter((task) => isAlive(task, start.ordinal) && !outOfReach.has(task.agent))
     .filter(({ steps }) => stepAt(steps, start.ordinal)?.state === 'running')
-  const later = counted.flatMap(({ steps }) => steps.filter(({ atMs }) => atMs > fromMs))
+  const later = counted.flatMap(({ steps }) => steps.filter(({ atMs }) => atMs > fromMs && atMs <= untilMs))
   const loss = later.find(
     (step) => step.state === 'unreachable' || (step.state === 'ended' && step.end.cause === 'lost'),
   )

@@ -7,25 +7,24 @@ import { act, agents, ask, batch, frameworks, quota } from '#analysis/why/retold
 import { makeRng, nextInt, type RngState } from '#base/rng.ts'
 import { wordsFor } from '#content/locales/allLanguages.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
-import type { Remedies } from '#model/fixes.ts'
+import type { Fix, Remedies } from '#model/fixes.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { effectText } from '#narration/text/fixText.ts'
+import { effectText, joinClauses, priceText } from '#narration/text/fixText.ts'
 import { hasForecast, nextText, withoutFixText } from '#narration/text/nextText.ts'
 import { whyText } from '#narration/text/whyText.ts'
-import { explain, pendingWorkloadOf } from '#facts/why/explain.ts'
+import { explain } from '#facts/why/explain.ts'
 import { historyOf } from '#facts/history/history.ts'
 import { endCauseOfStep, stepAt } from '#facts/history/steps.ts'
 import type { ComponentStep } from '#facts/history/types.ts'
 import type { TraceMoment } from '#facts/trace/moment.ts'
 import { chance, pick } from '../fuzz/cluster.ts'
 import { answersOf } from './experiments.fixture.ts'
+import { isResult, ROUNDING_MS, servesAsStated } from './finalService.fixture.ts'
 import { userRun } from './userRun.fixture.ts'
 import { generatedRuns } from './generatedRuns.fixture.ts'
 
 const BUDGET = { ...FULL_BUDGET, maxRuns: 4, horizonMs: 45_000, nextEvents: 1500 }
-/** Sentences round to a tenth of a second. */
-const ROUNDING_MS = 50
 const EARLIER_MS = [ROUNDING_MS + 1, 1000, 2000, 3000]
 const LATER_MS = [0, 17_300, 61_700]
 /** A round of a loop can take minutes, as when another framework keeps the offers. */
@@ -117,6 +116,21 @@ export const lateRepair: Draw = (rng, seed) => {
   return [{ ...document, actions, master: { agentPingTimeoutMs: 20_000, maxAgentPingTimeouts: 1 } }, ...subjects]
 }
 
+/** A link is cut around an upgrade, a deletion or a scale-down, so that Marathon gives up instances that still serve. */
+export const cutDuringChange: Draw = (rng, seed) => {
+  const constraints = pick(rng, [[], [['hostname', 'MAX_PER', '2']]])
+  const app = web(rng, { cmd: './serve', instances: nextInt(rng, 2, 4), cpus: 1, constraints })
+  const change = [
+    ask(25_000, 'updateApp', { app: { id: '/web', cmd: './serve --v2' } }),
+    ask(25_000, 'destroyApp', { app: '/web' }),
+    ask(25_000, 'scaleApp', { app: '/web', instances: 1 }),
+  ][seed % 3]
+  const ends = pick(rng, [['n-1'], ['n-1'], ['n-1', 'n-2'], ['n-1', 'marathon']])
+  const cuts = ends.map((end) => act(nextInt(rng, 15_000, 25_000), 'cutLink', { between: [end, 'master'] }))
+  const actions = [app, ...cuts, change].sort((a, b) => a.atMs - b.atMs)
+  return [cluster(someAgents(rng), actions), WEB]
+}
+
 export const appsOf =
   (generate: typeof userRun): Draw =>
   (_, seed) => {
@@ -144,6 +158,9 @@ export interface Statement {
   readonly fromMs: number
   /** For a forecast: the whole minutes that it has looked ahead. */
   readonly minutes?: number | undefined
+  readonly fix?: Fix
+  /** Whether it is told from the instances that serve in the end. */
+  readonly hasFinalService?: boolean
 }
 
 interface Advice {
@@ -168,18 +185,23 @@ export function adviceOf(seed: number, draw = DRAWS[seed % DRAWS.length] as Draw
   return null
 }
 
-/** The forecast and the first fix. */
+/** The forecast and the fixes. */
 export function statementsIn(advice: Advice | null): readonly Statement[] {
   if (!advice) return []
   const { document, asked, remedies } = advice
   const { at } = asked
   const words = wordsFor('en', 'chapters')
   const forecast = hasForecast(remedies) ? nextText(words, remedies, asked) : ''
-  const fixes = remedies.fixes.slice(0, 1).map((fix) => {
+  const fixes = remedies.fixes.map((fix) => {
     const patched = applyPatch(document, fix.change)
     if (!patched.ok) throw new Error(patched.error.message)
+    // Asked afterwards, a fix gives the exact time instead of a rounded duration.
+    const effect = effectText(words, fix, Infinity, asked).replace(/^if done [^,]*, /, '')
+    const hasFinalService = fix.finalService !== undefined
     return {
-      text: `${fix.does}: ${effectText(words, fix, at, asked)}`,
+      text: `${fix.does}: ${joinClauses(words, [effect, hasFinalService ? priceText(words, fix) : null])}`,
+      fix,
+      hasFinalService,
       document: withoutActionsAfter(document, at, patched.value as ScenarioDocument),
       asked,
       fromMs: fix.fromMs,
@@ -189,25 +211,25 @@ export function statementsIn(advice: Advice | null): readonly Statement[] {
     {
       text: forecast,
       minutes: remedies.course?.minutes,
+      hasFinalService: remedies.finalService !== undefined,
       document: withoutActionsAfter(document, at),
       asked,
       fromMs: at,
     },
-    { text: withoutFixText(words, remedies, asked) ?? '', document, asked, fromMs: at },
+    {
+      text: withoutFixText(words, remedies, asked) ?? '',
+      document,
+      asked,
+      fromMs: at,
+      hasFinalService: remedies.scaledDown !== undefined,
+    },
     ...fixes,
-  ].filter(({ text }) => / (?:at|from) [\d,.]+ s|again and again|waiting then|ends up|still be waiting/.test(text))
+  ].filter(
+    ({ text }) => isResult(text) || / (?:at|from) [\d,.]+ s|again and again|waiting then|still be waiting/.test(text),
+  )
 }
 
 export const statementsOf = (seed: number, draw: Draw): readonly Statement[] => statementsIn(adviceOf(seed, draw))
-
-/** By then all new instances serve, and just before, the deployment was still under way or one was missing. */
-function endsUpgradeAt(atMs: number, document: ScenarioDocument, asked: Explanation): boolean {
-  const end = momentOf({ ...document, untilMs: Math.ceil(atMs) + 1000 }, atMs + ROUNDING_MS)
-  const before = { ...end, at: atMs - ROUNDING_MS - 1, ordinal: end.trace.ordinalAt(atMs - ROUNDING_MS - 1) }
-  const isUnderWay =
-    explain(before, asked).waiting || Boolean(pendingWorkloadOf(before, asked)?.appState?.deployments[0])
-  return !explain(end, asked).waiting && isUnderWay
-}
 
 /** The count changes at each stated time, and a period has its count within a second of its start. */
 function periodsHold(text: string, document: ScenarioDocument, subject: Subject): boolean {
@@ -252,25 +274,24 @@ function lastMarkingMs(replay: TraceMoment, untilMs: number): number {
 }
 
 const STATED_EVENT =
-  /(?:(?:(\d+) (?:of (\d+)(?: new instances)?|tasks?)|(the (?:\d+ )?(?:new instances?|replacements?)))(?: is| are)? (?:running|serving|healthy|ready)(?: on (?:a )?reachable agents?)?|(?:wait|deployment) ends|queue is empty|lost for good) at ([\d,.]+) s/
+  /(?:(?:(\d+) (?:of (\d+)(?: new instances)?|tasks?)|(all \d+|the (?:\d+ )?new instances?))(?: is| are)? (?:running|serving|healthy|ready)(?: on (?:a )?reachable agents?)?|wait ends|queue is empty|lost for good) at ([\d,.]+) s/
 
 const subjectOf = (asked: Explanation): Subject =>
   'app' in asked ? { app: asked.app } : { framework: asked.framework }
 
-/** A final count or cause holds beyond what the forecast has seen. Times in a cause may have moved on by then. */
+/** A final cause holds beyond what the forecast has seen. Times in a cause may have moved on by then. */
 function endsAsStated({ text, document, asked, minutes = 0 }: Statement): boolean {
   const cause = /Why it is still waiting then: (.*?)(?: This assumes.*)?$/.exec(text)?.[1]
-  const serving = /ends up with (\d+)/.exec(text)?.[1]
   const waits = /still be waiting in (an hour|a minute|\d+)/.exec(text)?.[1]
-  if (!cause && !serving && !waits) return true
+  if (!cause && !waits) return true
   const endMs = asked.at + Math.min(60, minutes + 1) * 60_000
   const answerAt = answersOf(document, subjectOf(asked), endMs + Math.max(...LATER_MS))
   const waitMinutes = waits === 'an hour' ? 60 : Number(waits) || 1
   if (waits && (waitMinutes > minutes || !answerAt(asked.at + waitMinutes * 60_000).waiting)) return false
   const undated = (sentence: string): string => sentence.replaceAll(/[\d,.]+\ss\b/g, '')
-  return LATER_MS.map((ms) => answerAt(endMs + ms)).every(({ why, facts, scheduler, instances }) => {
+  return LATER_MS.map((ms) => answerAt(endMs + ms)).every(({ why, facts, scheduler }) => {
     const found = why ? whyText(wordsFor('en', 'chapters'), why, facts, scheduler ?? '') : ''
-    return (!cause || undated(found) === undated(cause)) && (!serving || instances.serving === Number(serving))
+    return !cause || undated(found) === undated(cause)
   })
 }
 
@@ -284,12 +305,15 @@ function keepsFailing(document: ScenarioDocument, asked: Explanation): boolean {
 }
 
 export function holdsInReplay(statement: Statement): boolean {
-  const events = statement.text.replace(/ Why it is still waiting then.*/, '').split(/; |(?<=\.) /)
-  return (
-    events.every(
-      (text) => !/ (?:at|from) [\d,.]+ s|again and again/.test(text) || happensAsStated({ ...statement, text }),
-    ) && endsAsStated(statement)
-  )
+  const { document, asked, fromMs, fix, hasFinalService } = statement
+  const whole = statement.text.replace(/ Why it is still waiting then.*/, '')
+  if (hasFinalService && !servesAsStated(whole, document, asked, fromMs)) return false
+  // Other tests check the harms of a fix.
+  const clauses = hasFinalService && fix ? [] : whole.split(/; |(?<=\.) /)
+  const events = clauses
+    .filter((text) => / (?:at|from) [\d,.]+ s|again and again/.test(text))
+    .filter((text) => !(hasFinalService && isResult(text)))
+  return events.every((text) => happensAsStated({ ...statement, text })) && endsAsStated(statement)
 }
 
 /** What is stated holds at its time, and did not in the seconds before. A loop goes on. */
@@ -302,11 +326,9 @@ function happensAsStated({ text, document, asked, fromMs }: Statement): boolean 
   const timeout = /launch timeout kills a task at ([\d,.]+) s/.exec(text)?.[1]
   if (timeout)
     return timesOutAt(Number(timeout.replace(',', '')) * 1000, document) && periodsHold(text, document, subject)
-  const upgradeEnd = /(?:upgrade|rollback) finishes at ([\d,.]+) s/.exec(text)?.[1]
-  if (upgradeEnd) return endsUpgradeAt(Number(upgradeEnd.replace(',', '')) * 1000, document, asked)
   const [, count, total, complete, seconds = ''] = STATED_EVENT.exec(text) ?? []
-  // "The replacements" and "the new instances" are all that are wanted.
-  const [running, wanted] = complete ? [asked.instances.wanted, asked.instances.wanted] : [count, total]
+  const all = complete && (/\d+/.exec(complete)?.[0] ?? 1)
+  const [running, wanted] = all ? [all, all] : [count, total]
   const atMs = Math.round(Number(seconds.replace(',', '')) * 1000)
   const emptiesQueue = text.includes('queue is empty')
   const untilMs = atMs + (emptiesQueue ? 60_000 : ROUNDING_MS + 1)
@@ -321,12 +343,6 @@ function happensAsStated({ text, document, asked, fromMs }: Statement): boolean 
   }
   const lost = /(\d+) tasks? \w+ lost for good/.exec(text)?.[1]
   const around = Array.from({ length: 2 * ROUNDING_MS }, (_, k) => atMs + ROUNDING_MS - 1 - k)
-  // A repaired link adds no serving instance, so the time is that at which one more is within reach.
-  if (/ serving at /.test(text))
-    return around.some((ms) => {
-      const [earlier, then] = [answerAt(ms - 1).instances, answerAt(ms).instances]
-      return then.serving === Number(count) && then.wanted === Number(total) && then.running > earlier.running
-    })
   const holdsAt = (ms: number): boolean => {
     const { instances, waiting, facts } = answerAt(ms)
     if (running) return instances.running === Number(running) && (!wanted || instances.wanted === Number(wanted))

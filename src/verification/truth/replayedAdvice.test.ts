@@ -11,6 +11,7 @@ import { relapseAfter } from './lastingFixes.fixture.ts'
 import {
   adviceOf,
   appsOf,
+  cutDuringChange,
   holdsInReplay,
   lateRepair,
   shrinkingCluster,
@@ -19,7 +20,7 @@ import {
 } from './replayedAdvice.fixture.ts'
 import { savedRun, seeds } from './seeds.fixture.ts'
 
-const SEEDS = seeds(12, { nightly: 24 })
+const SEEDS = seeds(6, { nightly: 60 })
 /** 40: a loop with pauses of minutes. 62: a queue refills a gap. 90: an update brings the failure. */
 const RARE_SEEDS = [40, 62, 90]
 
@@ -28,9 +29,11 @@ const adviceFor = (seed: number) => getOrAdd(adviceBySeed, seed, () => adviceOf(
 
 /** The statements that a replay refutes, and the fixes whose effect does not last. */
 function faultsOf(advice: ReturnType<typeof adviceOf>): readonly string[] {
-  const wrong = statementsIn(advice).filter((statement) => !holdsInReplay(statement))
-  const relapses = advice?.remedies.fixes.map((fix) => relapseAfter(fix, advice.document, advice.asked)) ?? []
-  return [...wrong.map(({ text }) => text), ...relapses.filter((text) => text !== null)]
+  const faults = statementsIn(advice).flatMap((statement) => [
+    holdsInReplay(statement) ? null : statement.text,
+    statement.fix ? relapseAfter(statement.fix, advice.document, advice.asked) : null,
+  ])
+  return faults.filter((text) => text !== null)
 }
 
 it.each([...SEEDS, ...RARE_SEEDS])('the forecast and the fixes hold in a replay: seed %i', (seed) => {
@@ -43,6 +46,20 @@ it.each(SEEDS.slice(0, SEEDS.length / 4 + 1))('they hold after overlapping fault
 
 it.each(SEEDS.slice(0, SEEDS.length / 2 + 1))('they hold if a repair comes late: seed %i', (seed) => {
   expect(faultsOf(adviceOf(seed, lateRepair))).toEqual([])
+})
+
+it.each(SEEDS)('they hold if a link is cut during an upgrade, a deletion or a scale-down: seed %i', (seed) => {
+  expect(faultsOf(adviceOf(seed, cutDuringChange))).toEqual([])
+})
+
+it('the replay rejects an end while old instances keep serving, and a count that omits them', () => {
+  const [forecast] = statementsOf(3, cutDuringChange)
+  const { text } = forecast
+  const [when] = /at [\d.]+ s/.exec(text)
+  expect(text).toMatch(/old instances? keeps? serving/)
+  const remains = text.slice(text.indexOf(';'))
+  const texts = [text, `the upgrade finishes ${when}`, `the upgrade finishes ${when}${remains}`, text.split(';')[0]]
+  expect(texts.filter((one) => holdsInReplay({ ...forecast, text: one }))).toEqual([text])
 })
 
 it('the replay rejects a repair that comes after the last ping was lost', () => {
@@ -62,7 +79,7 @@ it('the replay rejects another final cause or count, and a loop that does not ha
     text,
     text.replace('n-1', 'n-3'),
     text.replace('607', '507'),
-    'It ends up with 7 instances serving.',
+    '7 of 7 keep serving.',
     'It fails again and again.',
   ]
   expect(texts.filter((one) => holdsInReplay({ ...forecast, text: one }))).toEqual([text])
@@ -121,7 +138,7 @@ it('the replay rejects a time that is late or early, and another count', () => {
     const texts = [
       shifted(/(?<=(?:running|healthy) at )[\d.]+/, 2),
       shifted(/(?<=(?:running|healthy) at )[\d.]+/, -2),
-      shifted(/\d+(?= of| task)/, 1),
+      shifted(/\d+(?= of| task| are| new)/, 1),
     ]
     expect(texts.filter((text) => holdsInReplay({ ...statement, text }))).toEqual([])
   }

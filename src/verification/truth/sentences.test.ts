@@ -178,7 +178,7 @@ describe('explain', { tags: 'long' }, () => {
 
   it('counts the tasks of a queue without a total that has shrunk', () => {
     const text = answer(saved('written-off'), 30, BATCH)
-    expect(text).toContain('- Restart agent-2: if done now, 8 tasks are running at 31.1 s')
+    expect(text).toContain('- Restart agent-2: 8 tasks are running within 2 s')
     expect(text).toContain('If you do nothing, the queue is empty at 41.1 s; 4 tasks are lost for good at 105.6 s.')
   })
 
@@ -188,7 +188,7 @@ describe('explain', { tags: 'long' }, () => {
 
   it('repairs the link of an agent together with its restart', () => {
     expect(answer(saved('none-helps'), 40)).toContain(
-      '- Repair the link between master and agent-2, and restart agent-2: if done now, 2 of 2 are running at 44.1 s',
+      '- Repair the link between master and agent-2, and restart agent-2: 2 of 2 are running within 5 s',
     )
   })
 
@@ -198,7 +198,7 @@ describe('explain', { tags: 'long' }, () => {
     )
   })
 
-  it('says that only the deployment of a deleted app ends', () => {
-    expect(answer(saved('still-serves'), 50)).toContain('If you do nothing, the deployment ends at 105 s.')
+  it('says that the instance of a deleted app keeps serving', () => {
+    expect(answer(saved('still-serves'), 50)).toContain('it does not stop completely; 1 surplus instance keeps serving')
   })
 })

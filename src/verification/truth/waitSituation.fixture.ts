@@ -48,6 +48,7 @@ export function isTrueDuration(ms: number, { world, why, facts: { how } }: Conte
     const checks = app?.pod?.containers.map(({ healthCheck }) => healthCheck) ?? app?.healthChecks ?? []
     return checks.some((one) => one?.intervalSeconds === ms / 1000)
   }
+  if (how === 'missed') return ms === world.view.scenario.master.agentReregisterTimeoutMs
   if (how === 'expires') return ms === world.view.scenario.master.offerTimeoutMs
   if (how === 'slow') return ms === frameworkOf(world, world.workload.framework)?.callbackMs
   const strategy = app?.unreachableStrategy

@@ -12,7 +12,7 @@ import type { DiskNeed } from '#model/marathon/disks.ts'
 import { formatMilli, quantities, resourcesOf, toMilli } from '#model/resources.ts'
 import { SCALARS, type ScalarName, insufficientResource } from '#model/shortages.ts'
 import { shrinkProcesses } from './bcs.ts'
-import { type WaitProblem, type Change, combineChanges, makeChange } from './change.ts'
+import { type WaitProblem, type Change, appIdOf, combineChanges, makeChange } from './change.ts'
 import type { AppSettings } from './settings.ts'
 import { largestRequestForAll } from './largestRequest.ts'
 import { shrinkContainers } from './pod.ts'
@@ -68,11 +68,15 @@ export function lowerDemandToFit(problem: WaitProblem, freeText: string): readon
   if (requests.some(({ length }) => length === 0)) return []
   const cost = shortages.reduce((sum, { neededMilli, freeMilli }) => sum + 1 - freeMilli / neededMilli, 0)
   // The label has what the user writes, which leaves out the executor's part.
-  const resources = shortages
-    .map(({ name, freeMilli }) => `${name}:${formatMilli(freeMilli - toMilli(executorShare(workload, name)))}`)
-    .join(';')
+  const written = (amount: 'neededMilli' | 'freeMilli'): string =>
+    shortages
+      .map((one) => `${one.name}:${formatMilli(one[amount] - toMilli(executorShare(workload, one.name)))}`)
+      .join(';')
+  // An outdated instance in the queue does not ask for what the app's definition says.
+  const app = workload.appState?.outdated ? null : appIdOf(workload) || workload.firstJobId
+  const facts = { resources: written('freeMilli'), ...(app && { how: 'lower', app, before: written('neededMilli') }) }
   const operations = requests.flat().map(({ operation }) => operation)
-  return [makeChange(operations, 'ask', { resources, ...partsFact(requests.flat()) }, { cost })]
+  return [makeChange(operations, 'ask', { ...facts, ...partsFact(requests.flat()) }, { cost })]
 }
 
 /** `front=cpus:1;mem:512, search=cpus:2;mem:1024` if several containers or processes share the request. */

@@ -100,7 +100,8 @@ function replaceAtOnce({ document, settings, explanation, workload }: WaitProble
 function replaceNow(problem: WaitProblem): readonly Change[] {
   const { facts, instances } = problem.explanation
   // An instance with a persistent volume has the variant 'volume', so no data is at stake here.
-  if (!WAITS_FOR_STRATEGY.has(facts.how) || instances.serving >= instances.wanted) return []
+  const isOnFormerAgent = facts.how === 'missed' && facts.returned
+  if (!(WAITS_FOR_STRATEGY.has(facts.how) || isOnFormerAgent) || instances.serving >= instances.wanted) return []
   if (!problem.settings?.podPath) return [restartApp(problem)]
   const { framework } = problem.workload
   const wipes = (facts.tasks ?? []).map((task) => addActionOp(problem, { do: 'killTask', framework, task, wipe: true }))

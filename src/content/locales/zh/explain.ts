@@ -1,6 +1,7 @@
 export default {
   running: '{name} 没有在等待：{all}。',
   waiting: '{name} 从 {since}起一直在等待：{all}。',
+  failing: '{name} 正在等待：{all}。',
   upgrading: '{name} 正在升级：{all}。',
   rollingBack: '{name} 正在回滚：{all}。',
   missing: '在 {at}，{name} 未部署。',

@@ -1,7 +1,7 @@
 /** The top of the Why? dialog: the status of an app or framework, and the main cause if it waits. */
 import { countStatement, countText, statusIn } from '#narration/text/censusText.ts'
 import { hasNoTasksLeft } from '#narration/text/failureText.ts'
-import { leadsWithCount, statusDetails } from '#narration/text/statusText.ts'
+import { isRelaunching, leadsWithCount, statusDetails } from '#narration/text/statusText.ts'
 import { assumptionTexts, factsWithoutFailureMessage, obstaclesText, savedWaitText } from '#narration/text/whyText.ts'
 import type { Owner } from '#facts/trace/owners.ts'
 import type { Explanation } from '#model/explanation.ts'
@@ -56,9 +56,9 @@ export function WaitSummary({ explanation, owner }: Readonly<{ explanation: Expl
   const obstacles = obstaclesText(words, explanation)
   const headline = isFailing ? failingText : (statement ?? words.t('waits', { name }))
   const count =
-    statement === null && since !== null && !facts.deleting
+    statement === null && since !== null && !facts.deleting && !isRelaunching(explanation)
       ? words.t('since', { s: words.number(since / 1000, 1), all })
-      : status.serving > 0 && headline !== statement && words.t('count', { all: statement ?? all })
+      : (status.serving > 0 || isFailing) && headline !== statement && words.t('count', { all: statement ?? all })
   const statusText = [...(count ? [count] : []), ...details].join(words.gap)
   // The cause does not repeat what became of the instances, so an unusual status must precede it.
   const isStatusFirst = statement !== null || !isOrdinary(status)

@@ -14,7 +14,6 @@ import { printScenario } from '#model/scenario/print.ts'
 import type { App } from '#store/app.ts'
 import { isAtPresent, isLive } from '#store/live/live.ts'
 import { applyFix } from '#store/session/applyFix.ts'
-import { showsFlow } from '#store/session/flow.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { currentBranch, type Cursor } from '#store/session/session.ts'
 import { useMemo } from 'react'
@@ -100,7 +99,7 @@ export function fixChoice(app: App, words: Words, question: FixQuestion, fix: Fi
     const branchName = { text: fixBranchName(words, fix), lang: words.lang, from: textInputs }
     applyFix(app, changed, branchName, atMs, Math.floor(cursor.at))
   }
-  const effect = effectText(words, fix, cursor.at, now, { hasClockMoved: showsFlow(app.store.getState()) })
+  const effect = effectText(words, fix, cursor.at, now)
   const pageOnlyNote = isLive(app.store.getState()) && !liveActions() ? words.with('why').t('pageOnly') : null
   const clauses = [priceText(words, fix), pageOnlyNote]
   const price = clauses.some(Boolean) ? joinClauses(words, clauses) : null
