@@ -5,7 +5,7 @@
  */
 import { LANGUAGES, nextLang } from '#content/locales/languages.ts'
 import type { LabHandover } from '#store/session/handover.ts'
-import { copyPendingText, copyText } from '#store/session/clipboard.ts'
+import { copyPending, copyText } from '#store/session/clipboard.ts'
 import { savePendingDrop } from '#store/links/pendingFiles.ts'
 import { isStoryAddress, parseStoryAddress } from '#store/links/storyAddress.ts'
 import { writeStoryAddress } from '#store/links/storyHistory.ts'
@@ -74,7 +74,7 @@ async function share(button: HTMLElement, story: StoryPage, openLab: OpenLab): P
 
 /** If the clipboard is not available, Learn opens instead, which has the same button. */
 async function copyCourseResult(button: HTMLElement, story: StoryPage, openLab: OpenLab): Promise<void> {
-  if (!(await copyPendingText(courseResult()))) return void openLab(OPEN_LESSON_LIST)
+  if (!(await copyPending(courseResult()))) return void openLab(OPEN_LESSON_LIST)
   button.textContent = story.words.say('course.copied')
   setTimeout(() => (button.textContent = story.words.say('course.copy')), COPIED_LABEL_MS)
 }
