@@ -40,7 +40,8 @@ async function leave(story: StoryPage, removeListeners: () => void, handover: La
   const isFlow = handover.isFlowLesson || handover.builtInId === 'running-cluster'
   // The view's files are requested together with the lab's, which would otherwise ask for them only once it runs.
   const view = isFlow ? import('./ui/shell/flowView.ts') : import('./ui/shell/diagramView.ts')
-  const loading = [import('./main.tsx'), loadInitialWords(currentLang()), view, settleFont()] as const
+  const lab = import('./ui/shell/Shell.tsx')
+  const loading = [import('./main.tsx'), loadInitialWords(currentLang()), lab, view, settleFont()] as const
   const [{ openLab, preloadView }, words] = await Promise.all(loading)
   await preloadView(isFlow ? 'flow' : 'diagram')
   removeListeners()

@@ -4,12 +4,15 @@
 import path from 'node:path'
 
 const STORY = /\/src\/story\.ts$/
-const LAB = /\/src\/main\.tsx$/
+const MAIN = /\/src\/main\.tsx$/
+const LAB = /\/shell\/Shell\.tsx$/
+const READER = /\/reader\/Reader\.tsx$/
+const READER_DIAGRAM = /\/reader\/DiagramPage\.tsx$/
+const READER_FLOW = /\/reader\/FlowPage\.tsx$/
 const DIAGRAM = /\/shell\/diagramView\.ts$/
 const FLOW = /\/shell\/flowView\.ts$/
 const PLAYER = /\/lessons\/LessonRunner\.tsx$/
-const LAB_AND_VIEWS = /\/src\/main\.tsx$|\/shell\/(diagram|flow)View\.ts$/
-const LAB_AND_TEXTS = /\/src\/main\.tsx$|\/shell\/(diagram|flow)View\.ts$|\/locales\/\w+\/initial\.ts$/
+const TEXTS = /\/locales\/\w+\/initial\.ts$/
 const PAGE = /\/src\/start\.ts$/
 const SIMULATOR = /\/src\/worker\/host\.ts$/
 /** Small modules that are kept separate from the page's chunks: those of start.ts. */
@@ -31,10 +34,14 @@ function isPartOf(entry, id, build, isLazy) {
   return false
 }
 
-/** The modules that an entry needs at once. */
-const neededBy = (entry) => (id, build) => isPartOf(entry, id, build, false)
-const neededByEachView = (id, build) =>
-  neededBy(LAB)(id, build) || (neededBy(DIAGRAM)(id, build) && neededBy(FLOW)(id, build))
+/** The modules that any of the entries needs at once. */
+function neededBy(...entries) {
+  const anyEntry = new RegExp(entries.map(({ source }) => source).join('|'))
+  return (id, build) => isPartOf(anyEntry, id, build, false)
+}
+const neededByEachLabView = (id, build) =>
+  neededBy(MAIN, LAB, DIAGRAM)(id, build) && neededBy(MAIN, LAB, FLOW)(id, build)
+const neededByReader = neededBy(MAIN, READER, READER_DIAGRAM)
 /** The modules that an entry needs at once or later. */
 const usedBy = (entry) => (id, build) => isPartOf(entry, id, build, true)
 
@@ -53,22 +60,29 @@ export const CHUNKS = [
   chunk('base', usedBy(SIMULATOR), neededBy(STORY)),
   chunk('model', neededBy(SIMULATOR), usedBy(PAGE)),
   chunk('simulator', neededBy(SIMULATOR)),
-  chunk('history', usedBy(SIMULATOR), neededBy(LAB_AND_VIEWS)),
+  chunk('history', usedBy(SIMULATOR), neededBy(MAIN, LAB, DIAGRAM, FLOW)),
   // The lab's lazy texts include these, and must not import the story's code with them.
   { name: 'storyTexts', test: /\/locales\/\w+\/story\.ts$/ },
-  chunk('common', neededBy(STORY), neededBy(LAB_AND_TEXTS)),
+  chunk('common', neededBy(STORY), neededBy(MAIN, LAB, DIAGRAM, FLOW, TEXTS)),
   chunk('story', neededBy(STORY)),
   { name: 'react', test: /\/node_modules\/(react|react-dom|scheduler)\// },
   // The lab is split so that its files load side by side, and it can start while the simulator arrives (`early.js`).
-  chunk('views', neededByEachView, (id) => /\/src\/(facts|narration|views)\//.test(id)),
-  chunk('store', neededByEachView, (id) => id.includes('/src/store/')),
-  chunk('lab', neededByEachView),
+  chunk('views', neededByEachLabView, neededByReader, (id) => /\/src\/(facts|narration|views)\//.test(id)),
+  chunk('store', neededByEachLabView, neededByReader, (id) => id.includes('/src/store/')),
+  chunk('page', neededByEachLabView, neededByReader),
   // Both views use it, but nothing else does. As a dependency, it would go to the first of them.
   { name: 'easing', test: /\/node_modules\/d3-ease\// },
   // The demo plays in Flow, so the lesson player must not need the diagram's file.
-  chunk('diagramAndPlayer', neededBy(DIAGRAM), neededBy(PLAYER)),
+  chunk('diagramAndPlayer', neededBy(DIAGRAM), neededBy(PLAYER), neededByReader),
+  // The reader's page has the lab's figures, but none of its forms, menus and timeline.
+  chunk('diagram', neededBy(DIAGRAM), neededByReader),
+  chunk('flowAndLab', neededByEachLabView, neededBy(READER_FLOW)),
+  chunk('lab', neededByEachLabView),
+  chunk('labAndPlayer', neededBy(DIAGRAM), neededBy(PLAYER)),
   chunk('diagramView', neededBy(DIAGRAM)),
+  chunk('flow', neededBy(FLOW), neededBy(READER_FLOW)),
   chunk('flowView', neededBy(FLOW)),
+  chunk('reader', neededBy(READER)),
 ].map((group, place, all) => ({ ...group, priority: all.length - place }))
 
 /** The texts of each language are named after its code: `en` and `en-lazy`. */
@@ -86,6 +100,9 @@ const COMPILED_EARLY = new Set([
   'react',
   'views',
   'store',
+  'page',
+  'diagram',
+  'flow',
   'lab',
   'diagramAndPlayer',
   'diagramView',

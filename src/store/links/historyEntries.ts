@@ -1,6 +1,6 @@
 /** The browser's session history, and what the page stores in each entry. */
 import { isPlainObject } from '#base/json.ts'
-import { type Arrival, arrivalInHistory } from './arrival.ts'
+import { type Arrival, arrivalForHistory, arrivalInHistory } from './arrival.ts'
 import { workspaceIdInHistory } from './workspaceAddress.ts'
 
 /** The browser drops a traversal without any event if another navigation interrupts it. */
@@ -84,7 +84,7 @@ export class HistoryEntries {
 
   push(change: EntryChange): void {
     const { fragment, ...state } = { ...this.current, ...change, index: this.current.index + 1 }
-    this.page.history.pushState(state, '', fragment)
+    this.page.history.pushState({ ...state, arrival: arrivalForHistory(state.arrival) }, '', fragment)
     this.current = { fragment, ...state }
     this.isLast = true
     this.endTraversal()
@@ -92,7 +92,7 @@ export class HistoryEntries {
 
   replace(change: EntryChange): void {
     const { fragment, ...state } = { ...this.current, ...change }
-    this.page.history.replaceState(state, '', change.fragment)
+    this.page.history.replaceState({ ...state, arrival: arrivalForHistory(state.arrival) }, '', change.fragment)
     this.current = { fragment, ...state }
   }
 

@@ -16,7 +16,7 @@ export function panelText(): string | undefined {
 
 export function openLinkedPanel(text: string | undefined): void {
   if (text?.startsWith(CHART)) openStateChart(text.slice(CHART.length))
-  else if (text !== undefined) openMachines({ showsAll: text === 'all-machines' })
+  else if (text !== undefined) openMachines({ showsAll: text === 'all-machines', isFromLink: true })
 }
 
 export function onPanelChange(listener: () => void): () => void {

@@ -34,7 +34,7 @@ import { parseWorkspaceQuery, type WorkspaceQuery } from './workspaceQuery.ts'
 export async function openLink(opener: Opener, fragment: string, options: OpenLinkOptions): Promise<OpeningResult> {
   if (['', '#', '/', '#/'].includes(fragment)) {
     const embedded = embeddedLink()
-    if (embedded) return openLink(opener, embedded, options)
+    if (embedded) return openLink(opener, embedded, { ...options, isSavedPage: true })
     const result = await resumeOrOpenBuiltIn(opener, FIRST_APP_ID)
     if (result === 'opened' && options.autoplay) playFromStart(opener)
     return result
@@ -123,6 +123,7 @@ async function openEmbeddedInstead(
   const result = await applyLink(opener, link, {
     ...options,
     workspace: null,
+    isSavedPage: true,
     savedPosition: isSameRun ? query.position : null,
   })
   if (result === 'superseded') return result

@@ -32,6 +32,10 @@ import type { SessionWriter } from './sessionWriter.ts'
 /** A run lasts at least this long after a new action, so that its consequences can be seen. */
 const AFTER_ACTION_MS = 30_000
 
+/** The reader's page keeps the shared run as it is, to return to it and to show it beside an experiment. */
+const isOnSharedBranch = ({ arrival, current }: Session): boolean =>
+  arrival?.isReading === true && arrival.branch === current
+
 /** Adds the action 1 ms after the time `at`, and extends a run that would end too soon after the action. */
 export function withActionAfter(
   document: ScenarioDocument,
@@ -55,7 +59,8 @@ export function withActionAndAftermath(document: ScenarioDocument, action: Actio
  */
 export function edit(writer: SessionWriter, document: ScenarioDocument, name: BranchName, inPlaceId?: string | null) {
   const { session } = writer
-  const createsBranch = isLive(session) || (hasSeenFuture(session) && session.current !== inPlaceId)
+  const createsBranch =
+    isLive(session) || ((hasSeenFuture(session) || isOnSharedBranch(session)) && session.current !== inPlaceId)
   return createsBranch ? editInNewBranch(writer, document, name) : editInPlace(writer, document)
 }
 
@@ -66,7 +71,8 @@ function hasSeenRecordsFrom(session: Session, atMs: number): boolean {
 
 /** Applies an edit that takes effect at `atMs`, wherever the cursor is. */
 export function editFrom(writer: SessionWriter, document: ScenarioDocument, atMs: number, name: BranchName) {
-  const createsBranch = isLive(writer.session) || hasSeenRecordsFrom(writer.session, atMs)
+  const { session } = writer
+  const createsBranch = isLive(session) || isOnSharedBranch(session) || hasSeenRecordsFrom(session, atMs)
   return createsBranch ? editInNewBranch(writer, document, name) : editInPlace(writer, document)
 }
 
@@ -86,7 +92,7 @@ export function applyAction(
 ): boolean {
   const { session } = writer
   const changesSeenRecords = fromMs === undefined ? hasSeenFuture(session) : hasSeenRecordsFrom(session, fromMs)
-  if (!changesSeenRecords && !isLive(session)) {
+  if (!changesSeenRecords && !isLive(session) && !isOnSharedBranch(session)) {
     const isApplied = editInPlace(writer, edited, onRefused)
     if (isApplied) setReturnPoint(writer, session.cursor)
     return isApplied

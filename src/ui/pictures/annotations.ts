@@ -2,7 +2,7 @@
 import type { Words } from '#content/locales/words.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import type { Annotations } from '#views/figure/figureText.ts'
-import { changedSettings } from '#features/whatIf/ui/ChangedSettings.tsx'
+import { changedSettings } from '#features/whatIf/ui/changedSettings.ts'
 import { sanitizeLinkText } from '#model/link/briefing.ts'
 import { MAX_INTRO_LENGTH } from '#model/link/intro.ts'
 import { branchInComparison } from '#store/compare/comparing.ts'

@@ -1,11 +1,10 @@
 /** The box with the caption or the lesson. On a phone it is low, and More opens the rest of a caption that it cuts. */
-import { type ComponentProps, type ReactNode, useEffect, useRef, useState, memo } from 'react'
+import { type ReactNode, useEffect, useRef, useState, memo } from 'react'
 import { ClosedLesson, useClosedLesson } from '#features/lessons/ui/lessons/ClosedLesson.tsx'
 import { LessonSlot } from '#features/lessons/ui/lessons/LessonSlot.tsx'
 import { isPlayingRows } from '#store/playback/moment.ts'
 import { showsFlow } from '#store/session/flow.ts'
 import captionStyles from '../caption/caption.module.css'
-import { SharedRun } from '../caption/SharedRun.tsx'
 import { SkipButton } from '../caption/SkipButton.tsx'
 import { EditRemarkSlot } from '../editing/EditRemarkSlot.tsx'
 import { Exportable } from './Exportable.tsx'
@@ -36,14 +35,6 @@ const DeferredCaption = memo(function DeferredCaption(): ReactNode {
   )
 })
 
-function Introduction(props: ComponentProps<typeof SharedRun>): ReactNode {
-  return (
-    <ErrorBoundary>
-      <SharedRun {...props} />
-    </ErrorBoundary>
-  )
-}
-
 function CaptionBox(): ReactNode {
   const { t } = useWords()
   const view = useRef<HTMLDivElement>(null)
@@ -68,9 +59,6 @@ function CaptionBox(): ReactNode {
   useListener(view, 'click', ({ target }) => {
     if (target instanceof Element && target.closest('[data-step-through]')) setOpen(false)
   })
-  // The sender's note says what to look for, so it comes before the result.
-  const hasNote = useSession(({ arrival }) => Boolean(arrival?.note))
-  const introduction = <Introduction hasRoom={!isPhone || isOpen} isCut={isCut} />
   return (
     <div
       className={styles.words}
@@ -80,7 +68,6 @@ function CaptionBox(): ReactNode {
       data-cut={isCut || undefined}
     >
       <ClosedLesson />
-      {hasNote ? introduction : null}
       <div
         ref={view}
         className={styles.captionView}
@@ -95,7 +82,6 @@ function CaptionBox(): ReactNode {
         </div>
       </div>
       <SkipButton />
-      {hasNote ? null : introduction}
       {isPhone && (isFlow || !isPlaying) ? (
         <Button variant="link" className={styles.more} aria-expanded={isOpen} onClick={toggle}>
           {t(isOpen ? 'shell.less' : 'shell.more')}
@@ -107,7 +93,7 @@ function CaptionBox(): ReactNode {
 }
 
 /** In a narrow embedded page only the Overview has a caption. */
-export function useFitsCaption(): boolean {
+function useFitsCaption(): boolean {
   const isPhone = useScreenSize() === 'phone'
   return useSession(({ embed, view }) => !embed || !isPhone || view.figure === 'overview')
 }

@@ -56,7 +56,7 @@ function Loading(): ReactNode {
 }
 
 /** The page is cached for offline use only after 5 s. The most used dialogs load sooner, in case the network fails. */
-function usePreloadDialogs(): void {
+export function usePreloadDialogs(): void {
   const isWanted = useSession(({ embed, opening }) => !embed && !opening)
   useEffect(() => {
     if (!isWanted) return
@@ -68,7 +68,6 @@ function usePreloadDialogs(): void {
 }
 
 export function Dialogs(): ReactNode {
-  usePreloadDialogs()
   const { panels } = useApp()
   const open = useOpenPanels((s) => s.dialog)
   const isEditingLesson = useOpenPanels(({ editor }) => editor !== null)

@@ -1,5 +1,7 @@
 /** Short messages at the edge of the page, such as a new branch or a refused edit. Screen readers announce them. */
 import { translatedError } from '#content/locales/errorText.ts'
+import { isReading } from '#store/links/arrival.ts'
+import { isAboutBranches } from '#store/links/reading.ts'
 import type { Notice } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { Button, IconButton } from '../widgets/Button.tsx'
@@ -70,7 +72,10 @@ export function Notices(): ReactNode {
   // The offer of another run would cover the dialog's buttons.
   const isPostponed = (notice: Notice): boolean =>
     postponed.includes(notice) || (hasDialog && ['notice.latestRun', 'notice.live'].includes(notice.key))
-  const notices = useSession((session) => session.notices).filter((notice) => !isPostponed(notice))
+  const isOnReaderPage = useSession(isReading)
+  const isForLab = (notice: Notice): boolean => isAboutBranches(notice) || notice.key === 'notice.latestRun'
+  const isShown = (notice: Notice): boolean => !isPostponed(notice) && !(isOnReaderPage && isForLab(notice))
+  const notices = useSession((session) => session.notices).filter(isShown)
   return (
     <section
       className={styles.notices}

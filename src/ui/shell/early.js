@@ -48,10 +48,20 @@ dataset.dictionary = Object.hasOwn(TAGS, linked) ? linked : language
 // A wrong guess at the view only costs time: the lab loads the other one when it needs it.
 const isDemo = fragment === '' && query.get('lesson') === 'demo'
 const linkedView = /[?&]view=(\w+)/.exec(fragment)?.[1] ?? (fragment.startsWith('#/s/running-cluster') ? 'flow' : '')
-dataset.view = isDemo || linkedView === 'flow' ? 'flow' : 'diagram'
+const isFlow = isDemo || linkedView === 'flow'
+// The reader's page, as in store/links/arrival.ts. An entry with a state was open before, and remembers it.
+const isShared = /^#\/[sd]\/.*[?&](name|h|say)=[^&]/.test(fragment) || (fragment !== '' && fragment !== location.hash)
+const isLesson = /[?&](l|lesson|title|note|ask)=/.test(fragment)
+const isReader = history.state?.workspace ? history.state.arrival?.isReading : isShared && !isLesson
+const isWhatIf = /[?&]sel=what-if/.test(fragment)
+if (isReader && !('embed' in dataset)) dataset.view = isWhatIf ? 'reader' : isFlow ? 'readerFlow' : 'readerDiagram'
+else dataset.view = isFlow ? 'flow' : 'diagram'
 const labFiles = (view, code) => [...FILES.lab, ...FILES.views[view], ...FILES.dictionaries[code]]
 const demoFiles = (code) => [...labFiles('flow', code), ...FILES.demo, ...FILES.lazyDictionaries[code]]
-const linkFiles = isDemo ? demoFiles(dataset.dictionary) : labFiles(dataset.view, dataset.dictionary)
+const whatIfFiles = dataset.view === 'reader' ? FILES.lazyDictionaries[dataset.dictionary] : []
+const linkFiles = isDemo
+  ? demoFiles(dataset.dictionary)
+  : [...labFiles(dataset.view, dataset.dictionary), ...whatIfFiles]
 const pageFiles = opens === 'lab' ? linkFiles : FILES.story
 const simulatorFiles = isDemo ? [...FILES.worker, ...FILES.demoWorker] : FILES.worker
 const workerFiles = simulatorFiles.filter(([, file]) => !pageFiles.some(([, href]) => href === file))
@@ -63,7 +73,7 @@ if (opens === 'lab') {
   for (const file of files)
     void (workerFiles.includes(file) ? prefetch : preload)(file).then(() => {
       loadedKb += file[2]
-      document.querySelector('.skeleton progress')?.setAttribute('value', loadedKb / totalKb)
+      document.querySelector('.skeleton progress, [data-preview] progress')?.setAttribute('value', loadedKb / totalKb)
     })
 } else {
   // The story moves without the worker, whose files follow when only one of the story's is pending.

@@ -4,6 +4,7 @@ import type { Command } from '#store/commands/command.ts'
 import { commandForChords, sequencePrefixOf } from '#store/commands/commands.ts'
 import { comparisonStore } from '#store/compare/comparing.ts'
 import { chordsOf, isSingleKey } from '#store/commands/keys.ts'
+import { isReading } from '#store/links/arrival.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { useState } from 'react'
 import { useApp } from '../widgets/context.ts'
@@ -16,6 +17,9 @@ const USES_ALL_KEYS = '[role=menu], [role=menuitem], [role=menuitemradio], [role
 const USES_ARROWS = '[role=tab], [type=radio], [role=listbox]:not([data-picture])'
 const PRESSABLE = 'button, a[href], summary, input, [role=button]'
 const SELECTION_COMMANDS = new Set(['selectNext', 'selectPrevious', 'effect', 'cause', 'deliver', 'faults'])
+/** On the reader's page the other keys scroll, and the other commands need the lab. */
+const READER_COMMANDS = new Set(['step', 'back'])
+const ROW_COMMANDS = new Set(['selectNext', 'selectPrevious', 'escape'])
 const MOVE_KEYS = new Set(['ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End', 'PageUp', 'PageDown'])
 
 /** Whether the focused element uses the key itself. */
@@ -26,6 +30,10 @@ function isHandledByElement(target: Element, event: KeyboardEvent): boolean {
   if (target.closest(USES_ALL_KEYS)) return event.key !== 'F1' && !hasCtrlOrMeta
   if ((event.key === ' ' || event.key === 'Enter') && target.closest(PRESSABLE)) return true
   return MOVE_KEYS.has(event.key) && target.closest(USES_ARROWS) !== null
+}
+
+function worksOnReaderPage({ id }: Command, target: Element): boolean {
+  return READER_COMMANDS.has(id) || (ROW_COMMANDS.has(id) && target.closest('[data-drawing]') !== null)
 }
 
 /** Represents the Enter key in the buffered text. */
@@ -86,6 +94,7 @@ export function useKeys(): void {
     if (!command) return
     const hasDialog = app.panels.getState().dialog !== null
     if (command === 'awaitsSecondKey') return hasDialog ? undefined : event.preventDefault()
+    if (isReading(app.store.getState()) && !worksOnReaderPage(command, target)) return
     if (hasDialog) {
       // An open dialog handles Esc itself; a dialog that is still loading is cancelled here.
       if (command.id === 'escape' && !document.querySelector('[role=dialog]')) closeDialog(app.panels)

@@ -1,5 +1,10 @@
-/** The lab's two views load separately, so that a link needs only the one that it opens. */
+/** The lab, the reader's page and their views load separately, so that a link needs only what it opens. */
 import { lazilyWithoutTexts } from '../widgets/lazily.tsx'
+
+export const Lab = lazilyWithoutTexts(async () => (await import('./Shell.tsx')).Shell)
+export const Reader = lazilyWithoutTexts(async () => (await import('../reader/Reader.tsx')).Reader)
+export const DiagramPage = lazilyWithoutTexts(async () => (await import('../reader/DiagramPage.tsx')).DiagramPage)
+export const FlowPage = lazilyWithoutTexts(async () => (await import('../reader/FlowPage.tsx')).FlowPage)
 
 const diagram = () => import('./diagramView.ts')
 const flow = () => import('./flowView.ts')
@@ -16,8 +21,11 @@ export const FlowApps = lazilyWithoutTexts(async () => (await flow()).FlowApps)
 export const FlowCaption = lazilyWithoutTexts(async () => (await flow()).FlowCaption)
 
 const PARTS = {
-  diagram: [DiagramCaption, LiveDiagram, NewApp, ClusterStrip, RightColumn, Sheet],
-  flow: [Flow, FlowApps, FlowCaption],
+  diagram: [Lab, DiagramCaption, LiveDiagram, NewApp, ClusterStrip, RightColumn, Sheet],
+  flow: [Lab, Flow, FlowApps, FlowCaption],
+  reader: [Reader],
+  readerDiagram: [Reader, DiagramPage],
+  readerFlow: [Reader, FlowPage],
 }
 export type LabView = keyof typeof PARTS
 

@@ -36,10 +36,10 @@ function byTag<T>(langs: readonly Lang[], of: (lang: Lang) => T): Readonly<Recor
   return Object.fromEntries(langs.map((lang) => [LANGUAGES[lang].tag, of(lang)]))
 }
 
-/** The texts of `shell/preview.ts`. */
+/** The texts of `reader/preview.ts`. */
 function previewTexts(lang: Lang) {
-  const { share, sharedRun } = TEXTS[lang]
-  return { tag: LANGUAGES[lang].tag, simulation: share['shared.simulation'], noteLabel: sharedRun.note }
+  const { tagline, untitled } = TEXTS[lang].reader
+  return { tag: LANGUAGES[lang].tag, tagline, untitled }
 }
 
 export function firstPicture() {

@@ -41,11 +41,16 @@ function precedingStep(run: RunIndex, chapter: Chapter, record: number): number 
   return step < FIRST_UPDATE_STEP || passesUpdateOn ? step : 0
 }
 
+/** The numbers that a row's arrows have among the twelve steps. */
+export function launchStepsOf({ hops }: DiagramRow): readonly number[] {
+  return hops.flatMap(({ step, isMuted }) => (isMuted ? [] : (step ?? [])))
+}
+
 /** Empty for a row that is no part of a launch. */
 export function placeInLaunch({ run, words }: StepContext, chapter: Chapter, row: DiagramRow): string {
   const { t } = words.with('stepCaption')
   if (row.hidesSteps && row.mainRecord !== undefined) return ''
-  const [n, ...later] = row.hops.flatMap(({ step, isMuted }) => (isMuted ? [] : (step ?? [])))
+  const [n, ...later] = launchStepsOf(row)
   if (n !== undefined)
     return later.length > 0 ? t('place.steps', { n, last: Math.max(...later) }) : t('place.step', { n })
   // A row for several messages or a wait has no single cause.

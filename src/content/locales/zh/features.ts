@@ -34,12 +34,12 @@ import newApp from './newApp.ts'
 import overview from './overview.ts'
 import premises from './premises.ts'
 import refusals from './refusals.ts'
+import reader from './reader.ts'
 import result from './result.ts'
 import runs from './runs.ts'
 import schedulerMessages from './schedulerMessages.ts'
 import search from './search.ts'
 import service from './service.ts'
-import sharedRun from './sharedRun.ts'
 import stateMeanings from './stateMeanings.ts'
 import stepCaption from './stepCaption.ts'
 import steps from './steps.ts'
@@ -84,12 +84,12 @@ export default {
   overview,
   premises,
   refusals,
+  reader,
   result,
   runs,
   schedulerMessages,
   search,
   service,
-  sharedRun,
   stateMeanings,
   stepCaption,
   steps,

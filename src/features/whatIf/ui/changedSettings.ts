@@ -6,11 +6,8 @@ import { minimalDocument } from '#model/scenario/print.ts'
 import type { SettingId } from '#model/settings/ids.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
 import type { SettingTarget } from '#model/settings/types.ts'
-import { useBranch, useWords } from '#ui/widgets/context.ts'
-import type { ReactNode } from 'react'
 import { valueText, type WhatIfWords } from './wording.ts'
 
-const MAX_LISTED = 2
 const MAX_APPS = 20
 const IDS = (Object.keys(SETTINGS) as SettingId[]).filter((id) => id !== 'cpus' && id !== 'mem')
 
@@ -31,7 +28,7 @@ export function changedSettings(words: WhatIfWords, document: ScenarioDocument):
       const usual = place?.defaults[0]?.value ?? null
       if (!place || place.value === usual) continue
       const remark =
-        target.workload?.id ?? words.with('share').t('shared.default', { value: valueText(words, id, usual) })
+        target.workload?.id ?? words.with('reader').t('setup.default', { value: valueText(words, id, usual) })
       named.push(`${words.t(`option.${id}`)}: ${valueText(words, id, place.value)} (${remark})`)
       if (!target.workload) rest = place.withValue(usual)
     }
@@ -42,18 +39,4 @@ export function changedSettings(words: WhatIfWords, document: ScenarioDocument):
     ...named,
     ...others.map(({ name, right }) => (typeof right === 'object' ? name : `${name}: ${String(right)}`)),
   ]
-}
-
-export function ChangedSettings(): ReactNode {
-  const words = useWords('whatIf')
-  const document = useBranch((branch) => branch.document)
-  const all = changedSettings(words, document)
-  const count = all.length - MAX_LISTED
-  return all
-    .slice(0, MAX_LISTED)
-    .map((what, n) => (
-      <span key={n}>
-        {count > 0 && n === MAX_LISTED - 1 ? words.with('share').t('shared.andMore', { what, count }) : what}
-      </span>
-    ))
 }
