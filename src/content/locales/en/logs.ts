@@ -213,6 +213,9 @@ export default {
   'advice.dockerDown': 'The Docker daemon does not answer. Check that it runs, and that the agent may use its socket.',
   'advice.noDocker':
     'The agent cannot run the docker program: it is missing, or a library of it is. Install it where the agent runs, or take docker out of --containerizers.',
+  'advice.noCurl':
+    'The agent has no curl program, which the Mesos containerizer needs to pull images. Install curl where the agent runs.',
+  'advice.noProgram': 'The agent cannot find the program that the line names. Install it where the agent runs.',
   'advice.cgroups':
     'The agent cannot use the cgroups that its Linux launcher needs. Give it root and the host’s /sys/fs/cgroup. On a test machine, --launcher=posix (since Mesos 0.25) works too, but not with isolators that need cgroups or namespaces, such as filesystem/linux.',
   'advice.addressInUse': 'Another process listens on that port, perhaps an earlier copy of this program.',

@@ -189,6 +189,8 @@ export default {
   'advice.dockerDown': 'Docker 守护进程没有响应。请确认它在运行，且代理节点有权使用它的套接字。',
   'advice.noDocker':
     '代理节点无法运行 docker 程序：缺少该程序或它依赖的库。请在代理节点的运行环境中安装它，或从 --containerizers 中去掉 docker。',
+  'advice.noCurl': '代理节点上没有 curl 程序，而 Mesos 容器化器需要用它拉取镜像。请在代理节点的运行环境中安装 curl。',
+  'advice.noProgram': '代理节点找不到这一行提到的程序。请在代理节点的运行环境中安装它。',
   'advice.cgroups':
     '代理节点无法使用 Linux 启动器所需的 cgroups。请给它 root 权限和主机的 /sys/fs/cgroup。在测试机上也可以用 --launcher=posix（Mesos 0.25 起），但不能同时使用依赖 cgroups 或命名空间的隔离器，如 filesystem/linux。',
   'advice.addressInUse': '另一个进程占用了该端口，可能是这个程序先前的实例。',

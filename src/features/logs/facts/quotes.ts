@@ -17,6 +17,8 @@ const SECRET = /((?:password|passwd|secret|token|api[_-]?key)\w{0,20}\\?"?(?:=|"
 const LOGGER_OR_JSON_FIELDS = /\s*\((?:mesosphere|akka|org|com)\.[^)]*\)?\s*$|(?:\\n)?","\w+":.*$/
 /** ` : id { value: … }` after a closing parenthesis. */
 const PROTOBUF_DUMP = /(?<=\)) : id \{.*/
+/** What glog prints after the message of an abort. */
+const STACK_TRACE = /(?<=.)\*\*\* Aborted at .*/
 const HEALTH_FLAG = /,? healthy: \w*\)$/ // Marathon ends a status message with `, healthy: false)`.
 /** `'docker run ARGUMENTS': exit`. The groups are the texts before and after the arguments. */
 const DOCKER_RUN = /('docker (?:-H \S+ )?run ).*(': exit)/
@@ -32,6 +34,7 @@ export function quoteLogLine({ line: { text }, offset }: { readonly line: LogLin
   const message = maskLogSecrets(text.slice(start))
     .replace(LOGGER_OR_JSON_FIELDS, '')
     .replace(PROTOBUF_DUMP, '')
+    .replace(STACK_TRACE, '')
     .replace(HEALTH_FLAG, '')
     .replace(DOCKER_RUN, '$1…$2')
     .trim()

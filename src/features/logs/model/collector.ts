@@ -48,8 +48,13 @@ class LogFileReader {
   private readonly errors: UnexplainedErrors
   private readonly stepReader: StepReader
   private readonly causeReader: CauseReader
+  /** The last entry with a message. It is overwritten, because an object for each line would slow down reading. */
+  private readonly previous = { text: '', lineNumber: 0 }
   private readonly entryReader = new EntryReader((text, lineNumber, lineCount) => {
     if (this.readEntry(text, lineNumber)) this.file.understood += lineCount
+    if (lineCount === 0 || text.startsWith('Usage: ')) return
+    this.previous.text = text
+    this.previous.lineNumber = lineNumber
   })
 
   constructor(name: string, fileIndex: number, shared: SharedState, errors: UnexplainedErrors) {
@@ -81,6 +86,8 @@ class LogFileReader {
     if (!matches) return this.causeReader.continueDecline(text)
     this.causeReader.endDecline()
 
+    if (matches.cause?.pattern.followsReason) return this.readDockerRefusal(matches.cause, text, lineNumber)
+
     const entry = createEntry(this.fileIndex, lineNumber, text, matches)
     const { step: stepMatch, error: errorMatch } = matches
     const causeMatch = relevantCauseMatch(matches)
@@ -91,6 +98,19 @@ class LogFileReader {
     const isStepOrCause = Boolean(stepMatch || causeMatch)
     if (isStepOrCause) this.readStepOrCause(entry, stepMatch, causeMatch)
     return isStepOrCause || isHarmlessError
+  }
+
+  /** Reads Docker's hint "See 'docker run --help'". The finding quotes the reason, "docker: …", which precedes it. */
+  private readDockerRefusal(hint: NonNullable<LineMatches['cause']>, text: string, lineNumber: number): boolean {
+    const isJoined = text.includes('docker: ') || this.previous.text === ''
+    const reason = isJoined ? { text, lineNumber } : this.previous
+    const earlier = isJoined ? null : matchLine(reason.text)
+    if (earlier?.cause) return true // It has its own finding, such as a failed pull.
+    if (!isJoined && !earlier?.step) this.file.understood += 1
+    const match = { ...hint, index: Math.max(0, reason.text.indexOf('docker: ')) }
+    const entry = createEntry(this.fileIndex, reason.lineNumber, reason.text, { step: null, cause: match, error: null })
+    this.causeReader.read({ match, entry, tasks: [], state: undefined })
+    return true
   }
 
   private readStepOrCause(entry: LogEntry, stepMatch: LineMatches['step'], causeMatch: LineMatches['cause']): void {

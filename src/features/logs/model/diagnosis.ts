@@ -11,6 +11,7 @@ import type { Findings } from './findings.ts'
 import type { Unattributed } from './unattributed.ts'
 import { canResultFromKill, CAUSES, type LogCause, STEP, byPriority } from './causes.ts'
 import { FAILED_STATES, type Finding, isTerminal, type LoggedTask, type LogReport, type StepLines } from './report.ts'
+import { explainsDockerExit } from './patterns/advice.ts'
 import { isStartFailure } from './taskFinding.ts'
 
 const MAX_EVIDENCE = 5
@@ -105,7 +106,7 @@ function withoutConsequences(findings: readonly Finding[]): Finding[] {
 /** Whether a finding would tell the user nothing new beside one that is shown already. */
 function isCoveredBy(finding: Finding, shown: Finding): boolean {
   if (finding.app !== null && shown.app !== null && finding.app !== shown.app) return false
-  if (finding.cause === shown.cause) return true
+  if (finding.cause === shown.cause) return !explainsDockerExit(finding, shown)
   // If one reason for declined offers is shown, a mere guess at another such reason is not needed.
   if (CAUSES[shown.cause].isDecline) return finding.isGuess && CAUSES[finding.cause].isDecline === true
   // Otherwise `shown` is a failure, and Marathon's backoff is just its reaction to that.

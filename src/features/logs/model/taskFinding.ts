@@ -3,6 +3,7 @@
  * `out-of-memory`, with the line that shows it.
  */
 import { CAUSES, type LogCause, STEP, byPriority } from './causes.ts'
+import { explainsDockerExit } from './patterns/advice.ts'
 import { type Finding, isTerminal, type LoggedTask } from './report.ts'
 
 export function keepBetterFinding(task: LoggedTask, finding: Finding): void {
@@ -17,7 +18,7 @@ function isBetterExplanation(later: Finding, { finding: known, updates }: Logged
   // If another line has already reported the task's end, the executor's exit is only a consequence.
   const hasEnded = updates.some(({ state, firstLine }) => isTerminal(state) && firstLine !== later.line)
   if (later.cause === 'executor-exited' && hasEnded) return false
-  if (!known) return true
+  if (!known || explainsDockerExit(later, known)) return true
   // Any other start failure explains the executor's exit, whichever of the two was logged first.
   if (later.cause !== known.cause && isStartFailure(later) && isStartFailure(known)) {
     if (later.cause === 'executor-exited') return false

@@ -23,6 +23,8 @@ export const ADVICE = [
   ['agentChanged', ['agent-start-failed'], /Incompatible (?:agent|slave) info|Configuration change not permitted/],
   ['dockerDown', DOCKER, /Cannot connect to the Docker daemon/],
   ['noDocker', ['agent-start-failed'], /--version': exited with status 127/],
+  ['noCurl', DOWNLOAD, /perform 'curl'.*execvpe.*No such file/],
+  ['noProgram', [...DOWNLOAD, ...START], /execvpe on path '[^']+': No such file/],
   ['cgroups', ['agent-start-failed'], /create Linux launcher: .*(?:cgroup|hierarchy)/],
   ['addressInUse', ['address-unusable'], /Address already in use/],
   ['hostname', ['address-unusable'], /obtain the IP address|get hostname/],
@@ -116,12 +118,24 @@ export function stepFor(finding: Finding): Step | null {
 /** Wording and dates of Marathon before 1.4 (February 2017), whose /v2/queue does not list unused offers. */
 const BEFORE_UNUSED_OFFERS = /No matching offer|App ports are not|for app \[|\bcpu (?:NOT|SAT|not)|\[201[3-6]-\d\d-/
 
+/** Errors of the Mesos containerizer, which pulls images without Docker. Source: uri/fetchers/docker.cpp. */
+const PULL_BY_MESOS = /perform 'curl'|Unexpected HTTP response|WWW-Authenticate|auth-scheme|MIME type|find archive/
+
+/** Whether a finding has Docker's own message, while another has only its exit code 125. */
+export function explainsDockerExit(finding: Finding, other: Finding): boolean {
+  return (
+    finding.cause === other.cause &&
+    adviceFor(other) === 'dockerRun' &&
+    finding.line.text.startsWith('docker: ', finding.offset)
+  )
+}
+
 /** The log or page at which the user should look next. */
 export function nextLogFor(finding: Finding) {
   const advice = adviceFor(finding)
   if (advice === 'dockerRun') return 'sandbox'
   if (advice === 'zookeeperName') return 'zookeeperAddress'
-  if (advice === 'agentLink') return 'agent'
+  if (advice === 'agentLink' || PULL_BY_MESOS.test(finding.line.text)) return 'agent'
   if (advice === 'masterChanged' || advice === 'notConfirmed') return 'master'
   if (unmetConstraints(finding.context ?? '').length > 0) return 'agents'
   const { nextLog } = CAUSES[finding.cause]

@@ -179,6 +179,10 @@ export const LAUNCH_PATTERNS: readonly CausePattern[] = [
     ],
     ['REASON_CONTAINER_LAUNCH_FAILED', 'mesos.proto', 'job-1 TASK_FAILED REASON_CONTAINER_LAUNCH_FAILED'],
   ]),
+  // Docker's command prints this hint after any reason for which it refuses to run a container.
+  ...provenCause('container-start-failed', null, [
+    ["(?:See '|Run ')\\S*docker\\S* run --help'", 'Docker', "See 'docker run --help'."],
+  ]).map((pattern): CausePattern => ({ ...pattern, subject: 'docker run', followsReason: true })),
   ...provenCause('staging-timeout', 'scheduler', [
     [
       'Should kill: <TASK_OR_INSTANCE>.{0,300} was (?:staged|launched)',

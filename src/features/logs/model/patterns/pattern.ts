@@ -44,6 +44,8 @@ export interface CausePattern extends LinePattern {
   readonly isFinal?: true
   /** Whether the line ends a report whose earlier lines say more. It then counts only if those are missing. */
   readonly endsReport?: true
+  /** Whether the line only follows an error, whose reason is on the line before. */
+  readonly followsReason?: true
   /** A guess is reported only once so many lines match or confirm it, because healthy clusters print a few too. */
   readonly minLines?: number
   /** The source file that prints the line; with a version, if the last release no longer has the text. */
