@@ -26,6 +26,8 @@ export interface AppState {
   readonly schedulerOutage: SchedulerOutage | null
   /** Whether the app is in a crash loop, even if an instance happens to run right now. */
   readonly isCrashLooping: boolean
+  /** Whether its last instance to end by itself has exited with 0. Marathon relaunches it as after a failure. */
+  readonly hasFinished: boolean
   /** Whether the app's deployment hangs because an old instance does not stop. */
   readonly isHanging: boolean
 }
@@ -55,6 +57,7 @@ export function appStateAt(moment: TraceMoment, app: AppSnapshot): AppState | nu
     schedulerOutage: schedulerOutageAt(moment, app.framework),
     isHanging: moment.at >= (app.point.stopSinceMs ?? Infinity) + STUCK_MS,
     isCrashLooping: counts.wanted > 0 && isCrashLooping(moment, app),
+    hasFinished: app.point.failures?.kind === 'finished',
   }
 }
 

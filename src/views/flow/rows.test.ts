@@ -201,6 +201,11 @@ describe('a crash loop in Flow', () => {
     expect(labelAt(ends[2] + 1000)).toContain('3 failures, launch delay 2 s → 8 s')
   })
 
+  it('counts no failures for a command that exits with 0', () => {
+    const { rows, labelOf } = flowOf([submit(7000, '/job', { cmd: 'echo hello; sleep 10' })])
+    expect(labelOf(rows.at(-1))).toContain('finished 4 times')
+  })
+
   it('shows the next attempt after an action in full, and so the launch of a repaired version', () => {
     const repair = {
       atMs: 60_000,
@@ -225,7 +230,7 @@ describe('a crash loop in Flow', () => {
     const repair = { atMs: run.timeOf(historyOf(run).tasks[2].acceptOrdinal) + 20, do: 'repairLaunches' }
     const { rows, labelOf } = flowOf([broken, app, repair])
     expect(kindsOf(rows, 'launch')).toHaveLength(2)
-    expect(labelOf(rows.at(-1))).toBe('/web: no new failure')
+    expect(labelOf(rows.at(-1))).toBe('/web: still running')
   })
 })
 

@@ -230,6 +230,12 @@ function noOffersLabel(run: RunIndex, words: MomentWords, row: FlowRow): string 
   return phrases.withDetail(t('label.noOffers'), t(`noOffers.${cause.kind}`, params))
 }
 
+/** Marathon also relaunches a command that exits with 0, but that is no failure. */
+export function crashCountText(words: Words, crashes: readonly Crash[]): string {
+  const haveFinished = crashes.every(({ end }) => end.end.cause === 'finished')
+  return words.with('flow').t(haveFinished ? 'loop.finishes' : 'loop.failures', { count: crashes.length })
+}
+
 /** The two lines of a crash loop's row, with the failures up to the cursor. */
 export function crashLoopTexts(run: RunIndex, words: MomentWords, row: FlowRow, cursor: number) {
   const { t } = words.with('flow')
@@ -243,7 +249,7 @@ export function crashLoopTexts(run: RunIndex, words: MomentWords, row: FlowRow, 
   const newest = crashes.findLast((crash) => delayOf(crash) > 0)
   const delays = unique([delayOf(crashes[0]), delayOf(newest)].filter(Boolean).map((ms) => phrases.duration(ms)))
   const name = tasksText(phrases, row, [task])
-  const failures = t('loop.failures', { count: crashes.length })
+  const failures = crashCountText(words, crashes)
   return {
     name,
     crashes,

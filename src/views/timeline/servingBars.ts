@@ -121,8 +121,10 @@ function failureNotes({ words: { t }, ordinal }: SeenRun, workload: Workload, fa
   const tasks = failures.flatMap(({ task }) => task ?? [])
   const [first] = tasks
   if (!first) return []
-  const areAllHealthKills = tasks.every((task) => taskEndAsOf(task, ordinal)?.end.cause === 'health')
-  const note = t(areAllHealthKills ? 'failures.health' : 'failures.other', { count: tasks.length })
+  const commonCause = (['health', 'finished'] as const).find((cause) =>
+    tasks.every((task) => taskEndAsOf(task, ordinal)?.end.cause === cause),
+  )
+  const note = t(`failures.${commonCause ?? 'other'}`, { count: tasks.length })
   const shouldNameVersion =
     countStepsUntil(workload.versions, ordinal) > 1 && tasks.every(({ version }) => version === first.version)
   return shouldNameVersion ? [t('failures.version', { failures: note, n: first.version }), note] : [note]

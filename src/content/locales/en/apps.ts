@@ -7,6 +7,7 @@ export default {
   stopped: 'stopped (0 instances)',
   unreachable: { one: '{count} is unreachable', other: '{count} are unreachable' },
   unhealthy: { one: '{count} is failing its health check', other: '{count} are failing their health checks' },
+  finishing: 'keeps finishing',
   failing: 'keeps failing',
   'apps.menu': 'Actions for {name}',
   'apps.keeps': '{mb} MB volume',

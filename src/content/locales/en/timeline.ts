@@ -46,6 +46,7 @@ export default {
   'count.allOld': '{counts}, old version',
   'count.unique': 'one per host (hostname:UNIQUE)',
   'failures.health': '{count} killed: health check',
+  'failures.finished': '{count} finished',
   'failures.other': '{count} failed',
   'failures.version': '{failures} (v{n})',
   // Tasks

@@ -6,6 +6,7 @@ export default {
   stopped: '已停止（0 个实例）',
   unreachable: '{count} 个不可达',
   unhealthy: '{count} 个未通过健康检查',
+  finishing: '反复结束',
   failing: '反复失败',
   'apps.menu': '对 {name} 的操作',
   'apps.keeps': '{mb} MB 持久卷',

@@ -43,6 +43,7 @@ export default {
   'count.allOld': '{counts}，都是旧版本',
   'count.unique': '每台主机一个（hostname:UNIQUE）',
   'failures.health': '{count} 个因健康检查被终止',
+  'failures.finished': '{count} 个运行结束',
   'failures.other': '{count} 个失败',
   'failures.version': '{failures}（v{n}）',
   'task.detail': '{task}，版本 {n}，在 {agent} 上：{state}',

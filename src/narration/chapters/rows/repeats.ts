@@ -15,12 +15,25 @@ import { runIndex } from '#facts/records/runIndex.ts'
 import type { OverviewRow } from '../chapter.ts'
 import { eventsUntil, ordinalsUntil, tasksOf } from '#facts/history/steps.ts'
 import type { OverviewContext } from '../context.ts'
+import { endCauseOf } from '../facts.ts'
 import { instanceCount } from '#facts/history/census.ts'
 import type { ChapterEvent } from '../scan/types.ts'
 import { backoffDelaysText } from './crashLoop.ts'
 import type { RowPlan } from './plan.ts'
 import type { RowContext } from './rowTexts.ts'
 import { PARALLEL_MS } from './sharingRules.ts'
+
+/** Counts the failures of a crash loop, and lists the backoff delays between them. An exit with 0 is no failure. */
+function retriesLabel(context: RowContext): string {
+  const { phrases, chapter, cursor } = context
+  const ends = eventsUntil(chapter.failures, cursor)
+  const count = ends.length
+  const delays = backoffDelaysText(context)
+  if (ends.some(({ task }) => endCauseOf(task, cursor) !== 'finished'))
+    return phrases.t(delays === '' ? 'repeat.relaunched' : 'repeat.retries', { count, delays })
+  const times = phrases.t('brief.finishes', { count })
+  return delays === '' ? times : phrases.t('repeat.withDelays', { times, delays })
+}
 
 /** The frame of the row `context.plan`; null if the row does not repeat. Rows that get the same `id` share a frame. */
 export function loopFrameOf(context: RowContext, allPlans: readonly RowPlan[]): OverviewRow['repeat'] {
@@ -29,9 +42,7 @@ export function loopFrameOf(context: RowContext, allPlans: readonly RowPlan[]): 
   if (plan.foldReason === 'unusedOffers') return frameOfUnusedOffers(context, allPlans)
   if (plan.foldReason === 'failedRetries') {
     const count = eventsUntil(chapter.failures, cursor).length
-    const delays = backoffDelaysText(context)
-    // Both texts count the failures. `repeat.retries` also lists the backoff delays between them.
-    const label = phrases.t(delays === '' ? 'repeat.relaunched' : 'repeat.retries', { count, delays })
+    const label = retriesLabel(context)
     return { id: `${chapter.id}/retries`, count, label }
   }
   // The events were folded only to keep the diagram short. The label says "3 more", while `count` is the total, 4.

@@ -134,6 +134,7 @@ function failedAgainRow(context: RowContext): RowTexts {
   const why = endReasonOf(scan, task, step)
   const name = phrases.nameOf(scan.taskLog(task).workload)
   const sentences = [relaunchDelayText(context, task), step.state === 'ended' && quoteMesosStatus(phrases, why)]
+  if (why.cause === 'finished') return rowTexts(phrases, 'finishedAgain', { name }, sentences)
   return rowTexts(phrases, 'failedAgain', { name, cause: endReasonText(phrases, why) }, sentences)
 }
 

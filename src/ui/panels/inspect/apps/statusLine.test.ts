@@ -92,3 +92,7 @@ it('calls a restart a restart', () => {
   const restart = { do: 'restartApp', framework, app: '/web', force: true }
   expect(rowAfter(restart, 6500, checks, 'brief')).toContain('; restarting')
 })
+
+it('a command that exits with 0 keeps finishing', () => {
+  expect(rowAfter(scale(2), 30_000, { cmd: 'sleep 10' })).toContain('keeps finishing')
+})

@@ -108,6 +108,7 @@ export function problemText(words: Words, app: AppState, cause: string | null): 
     return kind ? t(kind, { count: countOf(app, kind) }) : null
   }
   const isNewVersion = isUpgrading(app)
+  if (app.isCrashLooping && app.hasFinished) return t('finishing')
   if (app.isCrashLooping) return t(isNewVersion ? 'newFailing' : 'failing')
   if (app.isHanging) return t('hanging')
   if (isUpgradeStuck(app)) return cause === null ? t('upgradeStuck') : t('upgradeStuckFor', { cause })
