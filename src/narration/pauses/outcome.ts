@@ -57,9 +57,9 @@ const MAKES_ROOM: ReadonlySet<ActionName> = new Set([
   'stopJob',
 ])
 
-/** Whether a chapter's action submits an app, a pod, a BCS process or a group. */
+/** Whether a chapter's action submits an app, a pod, a BCS process or a group, or an app's new definition. */
 export const submitsApps = ({ kind, action }: ChapterLog): boolean =>
-  kind === 'launch' && action !== null && action.do !== 'submitTasks'
+  action?.do === 'updateApp' || (kind === 'launch' && action !== null && action.do !== 'submitTasks')
 
 const isSimulatedBeyond = (run: SimulatedSoFar, ms: number): boolean => run.at > ms
 

@@ -255,8 +255,8 @@ it('does not give a recovery to a cut on another host', () => {
 
 it('does not give a crash loop to an update that has not ended it', () => {
   expect(resultOfCase('fruitless-update-of-crash-loop').lines.slice(1, 3)).toEqual([
-    '/db is still down',
-    'Since /db was submitted, it has been down for 47 s.',
+    'Version 2 of /db keeps failing',
+    '/db is still down. Since /db was submitted, it has been down for 47 s.',
   ])
 })
 

@@ -126,17 +126,21 @@ export function causeLabel(
 
 /** A chapter for each app that a change has submitted, alone or in a group, and for each refused request. */
 export function submissionsOf({ actions }: Change, cursor: number): readonly ChapterLog[] {
-  return actions.filter(submitsApps).flatMap((action) => {
-    const apps = action.affectedChapters.filter((one) => one.workload?.isAppOrBcsProcess && one.firstOrdinal <= cursor)
-    return action.workload || apps.length === 0 ? action : apps
-  })
+  return withoutOverridden(actions, cursor)
+    .filter(submitsApps)
+    .flatMap((action) => {
+      const apps = action.affectedChapters.filter(
+        (one) => one.workload?.isAppOrBcsProcess && one.firstOrdinal <= cursor,
+      )
+      return action.workload || apps.length === 0 ? action : apps
+    })
 }
 
-/** Of several scalings of one app, as from a double click, only the last one counts. */
+/** Of several scalings or updates of one app, as from a double click, only the last one counts. */
 function withoutOverridden(actions: readonly ChapterLog[], cursor: number): readonly ChapterLog[] {
-  const scalings = actions.filter((one) => deedOf(one, cursor) === 'scaleApp')
-  const lastByApp = new Map(scalings.map((one) => [one.workload, one]))
-  return actions.filter((one) => !scalings.includes(one) || lastByApp.get(one.workload) === one)
+  const changes = actions.filter((one) => /^(?:scale|update)App$/.test(deedOf(one, cursor) ?? ''))
+  const lastByApp = new Map(changes.map((one) => [one.workload, one]))
+  return actions.filter((one) => !changes.includes(one) || lastByApp.get(one.workload) === one)
 }
 
 /** Empty at the start of a run, and in an exercise, which hides what was done. */

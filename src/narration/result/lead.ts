@@ -32,7 +32,7 @@ import { inheritedSurplus, originText, withInheritedRecovery } from './inherited
 import { interruptedLead } from './interrupted.ts'
 import { measureOfImpact, measureOfLaunch } from './measure.ts'
 import { launchOfChapter, launchPhases } from './launchPhases.ts'
-import { causeText, faultRule, impactNotes, leaderlessText, waitText } from './notes.ts'
+import { causeText, crashLoopHeadline, faultRule, impactNotes, leaderlessText, waitText } from './notes.ts'
 import { isWaiting, phasesOfGaps } from './phases.ts'
 import { stayedUpLead } from './stayedUp.ts'
 import { killsLead, submissionsLead } from './submissions.ts'
@@ -82,6 +82,15 @@ function impactLead(context: Context, impact: Impact, open: Chapter): Lead {
     measure: () => measureOfImpact(impact, now),
     notes: () => impactNotes(context, impact),
   }
+  const loop = !hasWorked && crashLoopHeadline(context, workload)
+  if (loop)
+    return {
+      ...lead,
+      headline: loop,
+      isTrouble: true,
+      detail: () => joinSentences(phrases, [severity !== 'wasShort' && phrases.sentence(lead.headline), lead.detail()]),
+      notes: () => lead.notes().filter((note) => note !== phrases.sentence(loop)),
+    }
   const isUpgrade = change.actions.some(
     (chapter) => chapter.workload?.history === workload && versionCreatedBy(chapter, now.ordinal),
   )

@@ -1,6 +1,7 @@
 /** The last sentences of a result, which name its cause. */
 import { actsOn, killsHost, losesMessage } from '#model/actions/traits.ts'
 import { greatest } from 'd3'
+import { lossesOf } from '#facts/history/damage.ts'
 import { faultsOn } from '#facts/history/faults.ts'
 import { failureAt, stepAt, stepsUntil, tasksUntil, workloadOwner } from '#facts/history/steps.ts'
 import { NORMAL_WAIT_MS } from '#facts/history/thresholds.ts'
@@ -53,13 +54,32 @@ export function nextOfferOf({ now, phrases }: Context, workload: Workload): Resu
   }
 }
 
+function newestChapterOf({ now, overview }: Context, workload: Workload): Chapter | undefined {
+  const key = ownerKey(workloadOwner(workload))
+  return overview.chaptersAt(now.ordinal).findLast(({ owner }) => owner && ownerKey(owner) === key)
+}
+
+/** "/web keeps failing", whether or not an attempt is running. Empty if something else has ended its last instance. */
+export function crashLoopHeadline(context: Context, workload: Workload): string {
+  const { now, overview } = context
+  const chapter = keepsFailing(now, workload) ? newestChapterOf(context, workload) : undefined
+  if (chapter?.outcome !== 'failing') return ''
+  const loss = lossesOf(now, workload).at(-1)
+  const hasOtherCause = loss?.candidates.some(({ action }) => !actsOn(action, 'workload', 'request', 'launches'))
+  return hasOtherCause ? '' : overview.captionAt(chapter.id, now.ordinal).headline
+}
+
 /** Why the app still lacks instances; else what a fault of this kind does. */
 export function impactNotes(context: Context, { workload, isOpen, severity }: Impact): readonly string[] {
   const { now, overview, phrases, change } = context
   if (phrases.words.hidesCauses) return []
+  const { task, end } = lastLossOf(context, workload) ?? {}
+  // A scale-down's own caption says why Marathon chose instances that were serving.
+  const scaling = change.actions.findLast((action) => action.workload?.history === workload)
+  const killOrder = !isOpen && end?.cause === 'scale' && scaling && overview.captionAt(scaling.id, now.ordinal).rule
+  if (killOrder) return [killOrder]
   if (isOpen || (keepsFailing(now, workload) && !context.period.helped.includes(workload))) {
-    const key = ownerKey(workloadOwner(workload))
-    const chapter = overview.chaptersAt(now.ordinal).findLast(({ owner }) => owner && ownerKey(owner) === key)
+    const chapter = newestChapterOf(context, workload)
     const caption = chapter && overview.captionAt(chapter.id, now.ordinal)
     if (caption && chapter.outcome === 'failing')
       return nonEmptyTexts([
@@ -73,7 +93,6 @@ export function impactNotes(context: Context, { workload, isOpen, severity }: Im
     if (isTold) return []
     if (why) return nonEmptyTexts([waitText(context, workload), caption?.rule])
   }
-  const { task, end } = lastLossOf(context, workload) ?? {}
   if (!isOpen && task && end?.cause === 'givenUp' && (task.steps.at(-1)?.ordinal ?? 0) > change.ordinal) {
     const params = { scheduler: phrases.framework(workload.framework), agent: task.agent }
     return nonEmptyTexts([phrases.t('cause.givenUp', params), lateReturnText(context)])

@@ -12,6 +12,7 @@ import { waitPeriodsUntil } from '#facts/history/waitPeriods.ts'
 import type { Chapter } from '../chapters/chapter.ts'
 import { type Phrases, roundedTime } from '../text/phrases.ts'
 import { isFault } from '../chapters/facts.ts'
+import { appAt } from '#facts/trace/seriesIndex.ts'
 import { keepsFailing } from '#facts/why/relaunching.ts'
 import type { TraceMoment } from '#facts/trace/moment.ts'
 import { ownerKey } from '#facts/trace/owners.ts'
@@ -58,8 +59,12 @@ function troubleLine(context: Context, workload: Workload): ResultLine | null {
   const sinceMs = stepAt(workload.service, now.ordinal)?.atMs ?? now.at
   if (wanted === 0 && params.count > 0 && now.at - sinceMs > STUCK_MS)
     return lineOf(phrases, workload, phrases.t('other.surplus', params), true, { isInherited: true })
-  if (workload.tasks.length > wanted && keepsFailing(now, workload))
-    return lineOf(phrases, workload, phrases.t('other.failing'), true, blameOfFailures(context, workload))
+  if (workload.tasks.length > wanted && keepsFailing(now, workload)) {
+    const hasFinished =
+      appAt(now.trace, workload.framework, workload.id, now.ordinal)?.point.failures?.kind === 'finished'
+    const text = phrases.t(hasFinished ? 'other.finishing' : 'other.failing')
+    return lineOf(phrases, workload, text, true, blameOfFailures(context, workload))
+  }
   const isUpgrading = old > 0 && running < wanted && params.count >= wanted
   const wait = params.count < wanted || isUpgrading ? waitPeriodsUntil(now, workload).at(-1) : undefined
   const isStopped = context.launches.some((launch) => launch.workload === workload && isHit(context, launch))

@@ -57,7 +57,10 @@ describe('a cause', () => {
   })
 
   it('is no pull fault for an app without an image', () => {
-    expect(resultOfCase('pull-fault').result).toMatchObject({ headline: '/web is down', cause: undefined })
+    expect(resultOfCase('pull-fault').result).toMatchObject({
+      headline: 'Version 2 of /web keeps failing',
+      cause: undefined,
+    })
   })
 
   it('is not named if two faults on the host are in force', () => {

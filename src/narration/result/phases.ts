@@ -341,7 +341,11 @@ function indexOfLastToFinish(launches: readonly (readonly Part[])[]): number {
   // Marathon checks all instances at once. Of those that pass together, the last to start has decided when.
   const lastMs = max(launches, endMsOf) ?? 0
   const together = launches.filter((parts) => lastMs - endMsOf(parts) < SAME_CHECK_MS)
-  const last = greatest(together, (parts) => parts.find(({ kind }) => kind === 'health')?.fromMs ?? endMsOf(parts))
+  // The same holds for status updates that an outage holds up.
+  const startedMsOf = (parts: readonly Part[]): number =>
+    (parts.find(({ kind }) => kind === 'health') ?? parts.find(({ kind }) => kind === 'reporting'))?.fromMs ??
+    endMsOf(parts)
+  const last = greatest(together, startedMsOf)
   return last ? launches.indexOf(last) : -1
 }
 

@@ -19,6 +19,7 @@ import { appFigures } from './appFigures.ts'
 import { afterText, changeOf, chapterOfAction, isPartOf } from './change.ts'
 import { awaitedCheckIntervalMs } from './checkInterval.ts'
 import type { Context, Lead } from './context.ts'
+import { excessGuaranteeText } from './guarantees.ts'
 import { endedBefore, type Impact, impactsIn } from './impacts.ts'
 import { currentChapterOf, isHit, launchNotes } from './interrupted.ts'
 import { leadOf } from './lead.ts'
@@ -104,7 +105,12 @@ function notesOf(context: Context, lead: Lead, open: Chapter, interrupted: Resul
   const chapter = (interrupted && currentChapterOf(context, interrupted)) ?? open
   const quoted = lead.waiting && !lead.affected ? chapter : undefined
   const ofLaunch = interrupted ? launchNotes(context, interrupted, lead) : []
-  return [...standingOutageTexts(phrases, now, change, quoted), ...ofLaunch, ...lead.notes()]
+  return nonEmptyTexts([
+    ...standingOutageTexts(phrases, now, change, quoted),
+    excessGuaranteeText(context),
+    ...ofLaunch,
+    ...lead.notes(),
+  ])
 }
 
 const firstOrdinalOf = ({ scan, now, change }: Context, launch: Result['interrupted']): number =>

@@ -99,6 +99,8 @@ export function submissionsLead(context: Context, leadOfChapter: (chapter: Chapt
     return { ...lead, headline: phrases.t('launches.gone', { count: own.length }), detail, peers: [] }
   }
   if (!isRunning(worst) || running.length < 2) return lead
+  // If even the last one has launched nothing, its caption says that its definition is unchanged.
+  if (!lead.launchMs && submissions.some(({ action }) => action?.do === 'updateApp')) return lead
   const detail = () => phrases.t('launches.last', { name, result: chapter.result })
   const outcome = phrases.t('launches.headline', { count: running.length })
   const ms = phrases.words.hidesCauses ? 0 : lead.launchMs

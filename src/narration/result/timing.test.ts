@@ -80,10 +80,9 @@ it('does not blame a health check for the time after it has passed', () => {
   const actions = [
     { ...submit('/web', CHECKED), atMs: 10_000 },
     { do: 'crashMaster', atMs: 17_300 },
-    { do: 'restartMaster', atMs: 60_000 },
   ]
-  const end = pauseAfter({ ...START.document, actions }, 60_000)
-  expect(secondsOf(ofWeb(end))).toMatchObject({ health: 15, master: 31 })
+  const at = momentsOf({ ...START.document, actions, untilMs: 60_000 })
+  expect(secondsOf(ofWeb(at(50_000)))).toMatchObject({ health: 15, master: 18 })
 })
 
 it('does not call the wait for a health check a late status update if the master crashes during the pull', () => {
@@ -94,7 +93,19 @@ it('does not call the wait for a health check a late status update if the master
   ]
   const document = { ...START.document, actions }
   const during = secondsOf(ofWeb(momentsOf({ ...document, untilMs: 30_000 })(25_000)))
-  const end = secondsOf(ofWeb(pauseAfter(document, 60_000)))
-  expect([during.reporting, end.reporting, end.health]).toEqual([undefined, undefined, 15])
+  expect(during.reporting).toBeUndefined()
+  expect(ofWeb(pauseAfter(document, 60_000)).phases).toEqual([])
   expect(during.health).toBeGreaterThan(5)
+})
+
+it('follows the slower host during a crash of the master, and has no phases after its restart', () => {
+  const actions = [
+    { ...submit('/web', { ...DOCKER, instances: 5 }), atMs: 10_000 },
+    { do: 'crashMaster', atMs: 11_020 },
+  ]
+  const crashed = pauseAfter({ ...START.document, actions }, 11_020)
+  const plain = after(START, submit('/web', { ...DOCKER, instances: 5 }))
+  const pullOf = (now) => ofWeb(now).phases.find(({ kind }) => kind === 'pulling').time
+  expect(pullOf(crashed)).toBe(pullOf(plain))
+  expect(ofWeb(after(crashed, { do: 'restartMaster' })).phases).toEqual([])
 })

@@ -11,6 +11,7 @@ import type { Formats } from '../text/whyText.ts'
 import type { TraceMoment } from '#facts/trace/moment.ts'
 import type { Owner } from '#facts/trace/owners.ts'
 import { isLaunchedBeforeOutage, launchPhases, phasesSoFar } from './launchPhases.ts'
+import { isOutage } from './outageParts.ts'
 import { type Phase, phasesOfLaunch } from './phases.ts'
 import { resultAt, wordedPhase } from './result.ts'
 import { isStuck, workloadOfChapter } from './subject.ts'
@@ -29,7 +30,9 @@ function lastTaskPhases(now: TraceMoment, workload: Workload): readonly Phase[] 
   const launch = task && launchOfTask(now, task.framework, task.id)
   const first = launch?.phases[0]
   if (!task || !first || launch.progress !== 'done') return []
-  return phasesOfLaunch(now, workload, [task], { fromMs: first.fromMs, toMs: launch.phases.at(-1)?.toMs ?? 0 })
+  const phases = phasesOfLaunch(now, workload, [task], { fromMs: first.fromMs, toMs: launch.phases.at(-1)?.toMs ?? 0 })
+  // The launch ends when the scheduler hears of it, which after an outage says nothing about how long it took to start.
+  return phases.some(({ kind }) => isOutage(kind)) ? [] : phases
 }
 
 /** About the result's subject if its owner matches, or else the matching workload with the newest chapter. */

@@ -4,8 +4,9 @@ import { least } from 'd3'
 import { contentsOf } from '../contents/contents.ts'
 import type { Rival, SharesContents } from '../contents/types.ts'
 import type { DiagramRow } from '../diagram/types.ts'
+import { sortersAt } from '#facts/drf/current.ts'
 import { drfOrderAfter } from '#facts/drf/order.ts'
-import { quotaAt } from '#facts/drf/quota.ts'
+import { quotaAt, quotasAt } from '#facts/drf/quota.ts'
 import type { Scan } from '#narration/chapters/scan/scan.ts'
 import type { TraceMoment } from '#facts/trace/moment.ts'
 import type { Phase } from '#narration/contest/contest.ts'
@@ -42,6 +43,15 @@ function effectsOfSettings({ trace }: Scan, { roleChange, firstOrdinal }: Phase,
   ]
 }
 
+/** The weights and quotas that the allocator has at a record, as a key. */
+function settingsAt({ trace }: Scan, ordinal: number): string {
+  const weights = sortersAt(trace, ordinal)?.roles.map(({ name, weight }) => `${name} ${weight}`)
+  return JSON.stringify([
+    weights?.sort(),
+    quotasAt(trace, ordinal).map(({ guarantees, limits }) => [guarantees, limits]),
+  ])
+}
+
 /** `rows` are the phase's. Each of its offers has led to a launch. Null if frameworks have competed for none of them. */
 export function featuredOffer(
   scan: Scan,
@@ -49,9 +59,13 @@ export function featuredOffer(
   phase: Phase,
   rows: readonly DiagramRow[],
 ): FeaturedOffer | null {
+  const lastOrdinal = Math.min(now.ordinal, phase.end - 1)
+  const settings = settingsAt(scan, lastOrdinal)
   const offers = rows
     .filter(({ events, decision, isTrouble }) => events?.kind === 'offer' && decision && !isTrouble)
     .filter(({ completeOrdinal }) => completeOrdinal >= phase.visibleFromOrdinal && completeOrdinal <= now.ordinal)
+    // An offer that arrives after a new weight or quota may have been decided before it.
+    .filter(({ decision }) => !phase.roleChange || settingsAt(scan, decision?.allocation ?? 0) === settings)
     .map((row) => ({ row, contents: once(() => contentsOf(now, row)) }))
   const first = (from: number, ...tests: readonly Test[]): FeaturedOffer | null => {
     for (const { row, contents: read } of offers) {
@@ -63,7 +77,7 @@ export function featuredOffer(
   }
   // At the start, the cluster has filled once the first task finishes.
   const firstEnd = rows.find(({ taskState }) => taskState === 'TASK_FINISHED')?.completeOrdinal ?? Infinity
-  const effects = effectsOfSettings(scan, phase, Math.min(now.ordinal, phase.end - 1))
+  const effects = effectsOfSettings(scan, phase, lastOrdinal)
   for (const tests of [...effects.map((effect) => [effect, hasNoOpenOffers]), ...effects.map((effect) => [effect])]) {
     const found = first(-1, ...tests)
     if (found) return found

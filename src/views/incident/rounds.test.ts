@@ -6,6 +6,7 @@ import { contentsOf } from '../contents/contents.ts'
 import { withDecisions } from '../contents/decisions.fixture.ts'
 import { act, compete } from '#narration/contest/contest.fixture.ts'
 import { WORDS } from '../diagram/diagram.fixture.ts'
+import { quotaAt } from '#facts/drf/quota.ts'
 import { historyOf } from '#facts/history/history.ts'
 import { momentAt } from '../moment/moment.ts'
 import { drawn, LAPTOP } from './drawn.fixture.ts'
@@ -137,4 +138,33 @@ it('collapses the featured launch before the line of the fault would scroll away
 it('names the resources in the card of one line too', () => {
   const { contents, pause } = even()
   expect(cardOf(WORDS, contents, pause.at).brief.note).toBe('Shares then: ✓ builds 17% CPUs · reports 63% memory')
+})
+
+describe('after a second guarantee', () => {
+  const guarantee = (role: string, cpus: number) => ({
+    do: 'setQuota',
+    role,
+    guarantees: `cpus:${cpus}`,
+    limits: '',
+    force: true,
+  })
+  const first = once(() => act(even().pause, guarantee('reports', 8)))
+
+  it('the featured offer was decided with it', () => {
+    // The quota arrives while the offers of an allocation are on their way.
+    const { trace, document, at } = first()
+    const allocation = historyOf(first()).allocations.find(
+      ({ atMs, ordinal }) => atMs > at && trace.body(ordinal).grants.length > 0,
+    )
+    const { pause, offer, card } = resultOf(() => act({ document, at: allocation.atMs }, guarantee('builds', 8)))
+    expect(quotaAt(pause.trace, offer.decision.allocation, 'builds').guarantees).toEqual({ cpus: 8000 })
+    expect(card).not.toContain('no unmet guarantee')
+  })
+
+  it('the result says if the guarantees exceed the cluster', () => {
+    expect(first().text).not.toContain('add up')
+    expect(act(first(), guarantee('builds', 8)).text.replaceAll('\u00a0', ' ')).toContain(
+      'The guarantees add up to 16 CPUs, but the cluster has only 12 CPUs, so they cannot all be met.',
+    )
+  })
 })

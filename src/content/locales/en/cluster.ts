@@ -143,6 +143,7 @@ export default {
   'fit.filtered': '{name} fits here, but a decline filter is blocking the offer',
   'timing.total': '{name}: {time} in total',
   'timing.soFar': '{name}: {time} so far',
+  'timing.none': 'There is no timing for this launch.',
   'timing.hidden': 'The phases are hidden until the cause is shown.',
   'timing.lastTask': 'The last task of {name} took {time} to start',
   'bar.offeredTo': 'offered to {framework}',

@@ -131,6 +131,7 @@ export default {
   'fit.filtered': '放得下 {name}，但因先前被拒绝而暂不提供',
   'timing.total': '{name}：共 {time}',
   'timing.soFar': '{name}：至今 {time}',
+  'timing.none': '这次启动没有各阶段的用时。',
   'timing.hidden': '原因揭晓后才会显示各个阶段。',
   'timing.lastTask': '{name} 的最后一个任务启动用时 {time}',
   'bar.offeredTo': '已提供给 {framework}',

@@ -135,7 +135,7 @@ export function Timing(): ReactNode {
   const owner = useSubject(moment)
   const timing = timingAt(moment.now, useWords(), (candidate) => owner === null || isHighlighted(owner, candidate))
   if (useHidesCauses()) return <p className="muted">{words.t('timing.hidden')}</p>
-  if (!timing?.phases.length) return <p className="muted">{words.t('launch.none')}</p>
+  if (!timing?.phases.length) return <p className="muted">{words.t(timing ? 'timing.none' : 'launch.none')}</p>
   const { scope, name, time } = timing
   return (
     <section className={styles.section} aria-label={words.t('launch.title')}>
