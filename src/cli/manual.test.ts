@@ -42,6 +42,7 @@ ${SCENARIO_HELP.replace('SCENARIO', '`SCENARIO`').replace('- (', '`-` (')} [Scen
 - \`mesoscope\` on a terminal opens the page, \`mesoscope FILE…\` opens it with these files. Without a terminal, \`mesoscope\` prints its help.
 - \`mesoscope COMMAND --help\` prints the options, an example and the exit codes; \`mesoscope --version\` prints the version.
 - The exit code is 0 for success, and 2 for invalid input. Then the command prints one line per error on standard error, \`path: message\`, and nothing on standard output.
+- Long summaries and \`state\` report their progress on standard error.
 - If the program itself fails, it prints \`mesoscope failed: …\` and the exit code is 1; with \`MESOSCOPE_DEBUG=1\` it also prints the place in the source.
 `
 

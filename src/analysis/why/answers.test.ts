@@ -37,7 +37,7 @@ it.each([
     /must stop is out of reach[^]*from 60 s to 61.1 s. Marathon repeats the kill after 30 s/,
     'out of contact',
   ],
-  ['failing-no-count', '(11 failures; 2 of 3 running)', 'was down'],
+  ['failing-no-count', '(11 failures; 2 of 3 running since 12.7 s)', 'was down'],
   ['typical-split', 'Typically 6 tasks for ci, 3 for ml, 3 for bi [3.0–40.0 s]', '1 for bi'],
   ['rollback-leftover', /was down from 25 s to 50.6 s.*\n50.0 s {2}Roll back/, 'old instance is running'],
   ['other-instances', '4 instances were assigned to agent-1', 'other instances'],

@@ -12,6 +12,7 @@ import { sequenceDiagram } from '#narration/text/sequence.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { DEFAULT_END_MS } from '#model/scenario/edit.ts'
 import { roleOf } from '#model/roles.ts'
+import type { TraceChunk } from '#model/trace/chunk.ts'
 import type { Depth } from '#model/trace/records.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { RunWarnings } from '#model/warnings/run.ts'
@@ -71,10 +72,18 @@ async function printRun(args: Args, context: CliContext): Promise<number> {
   const pendingChecks = new PendingChecks()
   // A scenario's author has chosen its end, while the default one may surprise.
   const hasDefaultEnd = scenario.untilMs === null
-  const chunks = withProgressAndWarnings(run, hasDefaultEnd ? [runWarnings, pendingChecks] : [runWarnings])
+  const progress = new Progress()
+  const chunks = withReader(run, progress, (chunk) => {
+    runWarnings.addChunk(chunk)
+    if (hasDefaultEnd) pendingChecks.addChunk(chunk)
+    if (overviewFormat) progress.showSimulation(chunk.first, chunk.at.at(-1) ?? 0, scenario.untilMs ?? DEFAULT_END_MS)
+    // Records that are printed to the terminal show the progress themselves.
+    else if (!process.stdout.isTTY) progress.show(() => `${chunk.first} records`)
+  })
   const display = { depth, components: componentsOf(scenario) }
   if (overviewFormat) {
-    const overview = await overviewText(overviewFormat, await collectTrace(chunks), scenario, lang)
+    const overview = await overviewText(overviewFormat, await collectTrace(chunks), scenario, lang, progress)
+    progress.clear()
     await printWithSizeHint(overview, format, 'an earlier --until')
   } else if (format === 'text') await printText(chunks, display, labels)
   else if (format === 'jsonl') await printJson(chunks, display)
@@ -94,12 +103,10 @@ async function printRun(args: Args, context: CliContext): Promise<number> {
 
 type Chunks = ReturnType<typeof streamTraceChunks>
 
-/** Passes chunks on and collects their warnings. If output is redirected, the terminal shows the record count. */
-async function* withProgressAndWarnings(chunks: Chunks, readers: readonly Pick<RunWarnings, 'addChunk'>[]): Chunks {
-  const progress = new Progress()
+/** Passes each chunk on after `read` has seen it, and clears the progress after the last. */
+async function* withReader(chunks: Chunks, progress: Progress, read: (chunk: TraceChunk) => void): Chunks {
   for await (const chunk of chunks) {
-    for (const reader of readers) reader.addChunk(chunk)
-    if (!process.stdout.isTTY) progress.show(() => `${chunk.first} records`)
+    read(chunk)
     yield chunk
   }
   progress.clear()

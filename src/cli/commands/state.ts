@@ -6,6 +6,7 @@ import { startRun } from '#sim/simulate.ts'
 import { onlyPositional, secondsOption, type Args } from '../args.ts'
 import type { Command } from '../command.ts'
 import { CliError } from '../cliError.ts'
+import { Progress } from '../progress.ts'
 import { loadScenarioToRun, parseScenarioOrFail } from '../scenario.ts'
 import { printWarnings } from '../warnings.ts'
 import { print, type CliContext } from '../io.ts'
@@ -23,10 +24,14 @@ async function printState(args: Args, context: CliContext): Promise<number> {
     strings: false,
   })
   const warnings = new RunWarnings(document)
+  const progress = new Progress()
   for (let isRunning = true; isRunning;) {
     isRunning = run.advance({ records: run.records + RECORDS_PER_CHUNK })
-    warnings.addChunk(run.takeChunk())
+    const chunk = run.takeChunk()
+    warnings.addChunk(chunk)
+    progress.showSimulation(run.records, chunk.at.at(-1) ?? at, at)
   }
+  progress.clear()
   printWarnings(document, scenario, warnings.found)
   const answer = stateAnswer(run.view())
   if (!answer) throw new CliError(`no master leads at ${at / 1000} s: it would not answer`)

@@ -3,6 +3,7 @@
  * has a step for each change of a workload (app or job), task or component (master, agent or scheduler). The JSON has
  * spans instead: the period from one change to the next.
  */
+import type { OnProgress } from '#base/progress.ts'
 import type { Why } from '#model/explanation.ts'
 import type { VersionCause } from '#model/trace/causes.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -69,13 +70,16 @@ export interface Timeline {
   readonly components: readonly TimelineComponent[]
 }
 
-export function timelineOf(run: Pick<TraceMoment, 'trace' | 'scenario'>): Timeline {
+export function timelineOf(run: Pick<TraceMoment, 'trace' | 'scenario'>, onProgress?: OnProgress): Timeline {
   const ordinal = run.trace.count - 1
   const runEnd = { ...run, ordinal, at: run.trace.at[ordinal] ?? 0 }
   const { workloads, components } = historyOf(run)
   return {
     endMs: runEnd.at,
-    workloads: workloads.map((workload) => workloadJson(workload, runEnd)),
+    workloads: workloads.map((workload, index) => {
+      onProgress?.(index, workloads.length)
+      return workloadJson(workload, runEnd)
+    }),
     components: components.map((component) => componentJson(component, runEnd)).filter(({ spans }) => spans.length > 0),
   }
 }

@@ -119,6 +119,8 @@ export interface Chapter {
   readonly fromMs: number
   /** The time at which the summary, `outcome` and `why` hold: the chapter's end, or the cursor's time before that. */
   readonly toMs: number
+  /** Set if the title does not describe the period up to `toMs`. The summary then prints it at this time, and without a period. */
+  readonly summaryMs?: number | undefined
   /** The cause, in a few words. */
   readonly label: string
   /** Empty while nothing has come of the cause. */

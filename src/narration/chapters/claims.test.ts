@@ -33,7 +33,7 @@ describe('a summary', () => {
     ['late-split', '0 tasks for etl, 8 for train (from 129.1 s on)', /20 tasks for etl, 0 for train \(/],
     ['executor-blamed', '52.8 s  A new instance of /web is running on agent-1', /executor|loses 1/],
     ['later-victim', 'Rack c loses power. After 85.3 s', /is unreachable/],
-    ['since-unchanged', '4 of 4 serving, 3 old and 1 new', /since/],
+    ['since-unchanged', '4 of 4 serving, 3 old and 1 new from 41.1 s', /since/],
     ['late-free', 'no agent has 3 CPUs free [15.0–70.0 s]', /It needs/],
     ['delay-over', 'keeps failing: its container did not start (24 failures', /relaunch|starts \/crm\/api first/],
     ['still-degraded', 'from 159.1 s on, and 4 other times.', /to 170 s/],

@@ -21,7 +21,7 @@ it.each([
   ['drain-count', '(6 of 7 serving', /4 of 7/],
   ['one-dead', '2 instances on agent-1 have died', /the old instance/i],
   ['hidden-kill', 'The instance is killed at 62.1 s for failing its health check. /jvm is waiting', /keeps running/],
-  ['untold-recovery', 'is running again: 1 on agent-1, 1 on agent-2, 1 on agent-3 [68.0–80.0 s]', /32.0–195.0/],
+  ['untold-recovery', '68.0 s  /auth is running again: 1 on agent-1, 1 on agent-2, 1 on agent-3\n', /32.0–195.0/],
   ['both-constraints', 'zone:LIKE:b|c, hostname:UNIQUE', /agent-1 has/],
   ['early-start', 'with fewer offers so far and gets the offer', /starts room|share of bcs/],
   ['relaunched', 'rank is running: 1 on agent-1, 1 on agent-2, 1 on agent-3 (took 59 s)', /relaunched|9 times/],

@@ -39,7 +39,10 @@ describe('a summary', () => {
       'old-left',
       /Version 2 of \/web is running: 4 serving instead of 3, 1 old and 3 new .*\n +One old instance is on agent-3/,
     ],
-    ['also-waiting', / +One old [^.]*\.\n.* the kills have not reached 2 instances on agent-1 and agent-2 .*\n\d/],
+    [
+      'also-waiting',
+      / +One old [^.]*\.\n.* the kills have not reached 2 instances on agent-1 and agent-2 .*\n.*hanging since 57 s/,
+    ],
     ['skip-reason', /ml is ahead, but is skipped: it declined this agent earlier/],
     ['lost-kill', /Scale \/web from 3 to 2\. It has 3 instances serving, but should have 2\./],
   ])('of %s says %s', (name, text) => expect(summary(stored(name))).toMatch(text))

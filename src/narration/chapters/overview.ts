@@ -6,6 +6,7 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { lastValueCache, withLazyFields } from '#base/once.ts'
+import type { OnProgress } from '#base/progress.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { historyOf } from '#facts/history/history.ts'
@@ -16,7 +17,7 @@ import { memoizePerTrace } from '#facts/trace/perTrace.ts'
 import type { Chapter, ChapterBody, ChapterStart, Overview } from './chapter.ts'
 import { ChapterLineCache, ownerOfChapter } from './lines/lineCache.ts'
 import { newerStatuses } from './lines/newerStatuses.ts'
-import { type PeriodsByChapter, periodsByChapter } from './lines/service.ts'
+import { type PeriodsByChapter, periodsByChapter, spanOtherWait } from './lines/service.ts'
 import { defaultOpenChapter } from './openChapter.ts'
 import { Phrases, nonEmptyTexts, truncateCaption } from '../text/phrases.ts'
 import { buildChapterRows } from './rows/rows.ts'
@@ -116,11 +117,14 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
       const line = lineAt(id, ordinal)
       const scan = currentScan()
       const { phrases } = lineCacheOf(scan, words)
-      const service = serviceSentences(phrases, [...periodsOfChapter(scan, id, clampToTrace(ordinal))])
+      const periods = [...periodsOfChapter(scan, id, clampToTrace(ordinal))]
+      // After the periods, a reason for kills reads as the cause of them all.
+      const hasOtherCause = periods.some(([, own]) => spanOtherWait(scan, id, own, clampToTrace(ordinal)))
       return nonEmptyTexts([
         ...(line?.clauses?.() ?? []),
-        ...service,
+        ...serviceSentences(phrases, periods),
         ...(line?.details?.() ?? line?.caption().sentences ?? []),
+        ...(hasOtherCause ? [] : (line?.killReasons?.() ?? [])),
       ])
     },
     newerStatusesAt: (ordinal) =>
@@ -149,7 +153,7 @@ export function chapterFacts(trace: TraceStore, scenario: Scenario, words: Forma
 }
 
 /** The scan of a trace, brought up to date with the trace's new records. */
-export function scanOf(trace: TraceStore, scenario: Scenario): Scan {
+export function scanOf(trace: TraceStore, scenario: Scenario, onProgress?: OnProgress): Scan {
   const history = historyOf({ trace, scenario }) // The lives of all tasks and components, on which the scan builds.
   const cache = scanCacheOf(trace)
   // The scan can switch to this scenario if only actions have changed, but not if agents or frameworks have.
@@ -159,7 +163,7 @@ export function scanOf(trace: TraceStore, scenario: Scenario): Scan {
     cache.linesByWording.clear()
   }
   cache.scanner.scan.history = history
-  cache.scanner.grow()
+  cache.scanner.grow(onProgress)
   return cache.scanner.scan
 }
 

@@ -85,8 +85,7 @@ describe('an upgrade that has killed old instances', () => {
     const { trace, overview, end } = read({ ...cluster(actions, 90_000), ...QUICK_PINGS })
     const isKill = (i) => trace.typeOf(i) === 'sent' && trace.nameAt(i) === 'SIGTERM'
     const killed = Array.from({ length: trace.count }, (_, i) => i).filter(isKill).length
-    const text = summaryLines(overview, end, ' ').join('\n')
-    expect(text.match(/killed \d+ old/g)?.at(-1), text).toBe(`killed ${killed} old`)
+    expect(overview.captionAt(overview.chaptersAt(end).at(-1).id, end).rule).toContain(`killed ${killed} old`)
   })
 
   it('does not blame a missing check for a resident instance that stopped first', () => {
@@ -258,7 +257,7 @@ describe('an ended wait', { tags: 'long' }, () => {
     const { facts } = explain({ trace, scenario, ordinal: trace.ordinalAt(at), at }, { app: '/cache' })
     expect(Number(facts.offered)).toBe(0.2)
     expect(summary([], 0, document)).toMatch(
-      /\/cache is waiting: no agent has 2 CPUs free \(.*1 of 2 running\) \[10.0–68.0 s\]\n +12.0 s/,
+      /\/cache is waiting: no agent has 2 CPUs free \(.*1 of 2 running\) \[10.0–68.0 s\]\n +Tasks of batch are using the resources/,
     )
   })
 

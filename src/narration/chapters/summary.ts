@@ -2,6 +2,8 @@
  * Formats the Overview for the command line, as text and as JSON. The Overview lists a run as chapters, each with one
  * cause and its outcome, such as "Submit /api". `cursor` is the index of the last trace record that is considered.
  */
+import type { OnProgress } from '#base/progress.ts'
+import { max } from 'd3'
 import type { OrderEntry } from '#facts/drf/order.ts'
 import type { Chapter, Outcome, Overview, OverviewRow } from './chapter.ts'
 import { repeatsTitle } from '../text/phrases.ts'
@@ -49,8 +51,9 @@ export interface ChapterRecord {
 }
 
 /** The chapters as plain data, for the output format `chapters`. */
-export function chapterRecords(overview: Overview, cursor: number): readonly ChapterRecord[] {
-  return overview.chaptersAt(cursor).map((chapter) => {
+export function chapterRecords(overview: Overview, cursor: number, onProgress?: OnProgress): readonly ChapterRecord[] {
+  return overview.chaptersAt(cursor).map((chapter, index, all) => {
+    onProgress?.(index, all.length)
     const { id, fromMs, toMs, title, subject, outcome, why, kind, remark, label, result, order } = chapter
     const copiedFields = { fromMs, toMs, title, subject, outcome, why, kind, remark, label, result }
     const rows = overview.bodyAt(id, cursor).rows.map(rowRecord)
@@ -64,35 +67,42 @@ function rowRecord({ label, records, shape, agents, tasks, repeat, order, stage 
 }
 
 /** A heading for each chapter, and a second line with its explanation. A general rule is printed only once. */
-export function summaryLines(overview: Overview, cursor: number, sentenceSeparator: string): readonly string[] {
-  const chapters = overview.chaptersAt(cursor)
-  const closing = overview.newerStatusesAt(cursor).map((status) => ({ ...status, fromMs: status.atMs }))
-  const timeWidth = [...chapters, ...closing].reduce((widest, one) => Math.max(widest, startTimeText(one).length), 0)
-  const entry = (start: Pick<Chapter, 'fromMs'>, text: string, details: readonly string[]): readonly string[] => {
-    const heading = `${startTimeText(start).padStart(timeWidth)}  ${text}`
+export function summaryLines(
+  overview: Overview,
+  cursor: number,
+  sentenceSeparator: string,
+  onProgress?: OnProgress,
+): readonly string[] {
+  const explained = overview.chaptersAt(cursor).map((chapter, index, all) => {
+    onProgress?.(index, all.length)
+    return { chapter, atMs: chapter.summaryMs ?? chapter.fromMs, sentences: overview.detailsAt(chapter.id, cursor) }
+  })
+  explained.sort((a, b) => a.atMs - b.atMs)
+  const closing = overview.newerStatusesAt(cursor)
+  const timeWidth = timeText(max([...explained, ...closing], ({ atMs }) => atMs) ?? 0).length
+  const entry = (atMs: number, text: string, details: readonly string[]): readonly string[] => {
+    const heading = `${timeText(atMs).padStart(timeWidth)}  ${text}`
     return details.length === 0 ? [heading] : [heading, ' '.repeat(timeWidth + 4) + details.join(sentenceSeparator)]
   }
   const printedSentences = new Set<string>()
   let previousDetail = ''
-  const lines = chapters.flatMap((chapter) => {
+  const lines = explained.flatMap(({ chapter, atMs, sentences }, index) => {
     const details: string[] = []
-    for (const sentence of overview.detailsAt(chapter.id, cursor)) {
+    for (const sentence of sentences) {
       const isRepeatedRule = printedSentences.has(sentence) && isGeneralRule(chapter, sentence)
       if (!isRepeatedRule && !repeatsTitle(chapter.title, sentence)) details.push(sentence)
       printedSentences.add(sentence)
     }
     // The last line gives the final state, which must be clear by itself.
-    const isJustSaid = details.join() === previousDetail && chapter !== chapters.at(-1)
+    const isJustSaid = details.join() === previousDetail && index < explained.length - 1
     previousDetail = isJustSaid ? '' : details.join()
-    return entry(chapter, chapterHeading(chapter) + periodText(chapter), isJustSaid ? [] : details)
+    return entry(atMs, chapterHeading(chapter) + periodText(chapter), isJustSaid ? [] : details)
   })
-  return [...lines, ...closing.flatMap((status) => entry(status, status.title, status.clauses))]
+  return [...lines, ...closing.flatMap(({ atMs, title, clauses }) => entry(atMs, title, clauses))]
 }
 
 /** Simulated time in seconds with one decimal. */
-export function startTimeText({ fromMs }: Pick<Chapter, 'fromMs'>): string {
-  return `${secondsText(fromMs)} s`
-}
+const timeText = (ms: number): string => `${secondsText(ms)} s`
 
 function secondsText(ms: number, round = Math.floor): string {
   return (round(ms / 100) / 10).toFixed(1)
@@ -115,9 +125,9 @@ export function chapterHeading({ title, remark }: Chapter): string {
     : `${title.replace(/\.$/, '')} (${remark})`
 }
 
-/** ` [5.0–90.0 s]`; empty for a brief chapter. */
-function periodText({ fromMs, toMs, outcome }: Chapter): string {
-  if (toMs - fromMs < MIN_PRINTED_PERIOD_MS) return ''
+/** ` [5.0–90.0 s]`; empty for a brief chapter, and if the title does not hold during it. */
+function periodText({ fromMs, toMs, summaryMs, outcome }: Chapter): string {
+  if (summaryMs !== undefined || toMs - fromMs < MIN_PRINTED_PERIOD_MS) return ''
   // The end of a launch is rounded, to match "took 7.1 s". Other ends are rounded down, so that an app that is said to
   // wait was really still waiting at the printed time.
   return ` [${secondsText(fromMs)}–${secondsText(toMs, outcome === 'running' ? Math.round : Math.floor)} s]`

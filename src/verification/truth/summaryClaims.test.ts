@@ -92,20 +92,20 @@ it.each(['markAgentGone', 'unregisterAgent'])('batch tasks that are lost by %s a
 describe('a deployment that a fault has interrupted', () => {
   it('has no duration', () => {
     expect(summary(saved('upgrade-took'))).toMatch(
-      /Version 2 of \/web is running: 2 on agent-2, 2 on agent-3 \[50.0–71.1 s\]$/,
+      /\n71.1 s Version 2 of \/web is running: 2 on agent-2, 2 on agent-3$/,
     )
     expect(lastInPage(saved('upgrade-took'))).not.toMatch(/after|21\.1/)
   })
 
   it('nor has a restart', () => {
     const text = summary(saved('upgrade-took', { 1: act(40_000, 'restartApp', { app: '/web' }) }))
-    expect(text).toMatch(/\/web are running on agent-2 \[50.0–71.1 s\]$/)
+    expect(text).toMatch(/\n71.1 s 2 new instances of \/web are running on agent-2$/)
   })
 })
 
 it('the loss of a power failure is not told again after the reboot', () => {
   expect(summary(saved('second-loss'))).toContain(
-    '\n64.6 s Version 2 of /web is running: 1 on agent-1, 1 on agent-2, 1 on agent-3 [64.6–86.8 s]',
+    '\n86.3 s Version 2 of /web is running: 1 on agent-1, 1 on agent-2, 1 on agent-3 |',
   )
   expect(lastInPage(saved('second-loss'))).toMatch(/^Marathon learns that 1 instance of \/web had ended at 42 s: /)
 })
@@ -149,4 +149,80 @@ describe('a summary', () => {
     const text = summary(saved('upgrade-took', { 2: act(45_000, 'scaleApp', { app: '/web', instances: 2 }) }))
     expect(text).toContain("App is locked by one or more deployments. | Override with the option '?force=true'.")
   })
+})
+
+describe('a line that covers a period', () => {
+  it('has no count of its last instant', () => {
+    expect(summary(saved('last-count'))).toContain('it has not passed its health check. [40.0–72.0 s]')
+    expect(overviewOfRun(saved('last-count')).chapters[2].result).toBe('waited: it has not passed its health check')
+  })
+
+  it('dates a full count whose versions have changed', () => {
+    expect(
+      summary({
+        ...saved('last-count', {
+          1: act(40_000, 'updateApp', {
+            app: {
+              id: '/shop',
+              cmd: './serve --v2',
+              constraints: [],
+              upgradeStrategy: { minimumHealthCapacity: 1, maximumOverCapacity: 0.1 },
+            },
+          }),
+          2: null,
+        }),
+        untilMs: 65_000,
+      }),
+    ).toContain('(3 of 3 serving, 2 old and 1 new from 56.1 s)')
+  })
+
+  it('is printed when its app is gone', () => {
+    expect(summary(saved('gone-late'))).toMatch(
+      /\n102.0 s The master restarts.*\n105.1 s \/old is gone \(took 80.1 s\)$/,
+    )
+  })
+
+  it('does not end a leftover with its deployment', () => {
+    expect(summary(saved('deleted-behind-cut'))).toContain(
+      '30.0 s Destroy /web. It has 1 instance serving at 105.1 s, but should have none. | That instance is on agent-2, which the master cannot reach. /web had too many instances serving until 236 s.\n',
+    )
+  })
+
+  it('nor that of a deleted group', () => {
+    const [{ app }] = saved('deleted-behind-cut').actions
+    const document = saved('deleted-behind-cut', {
+      0: act(5000, 'submitGroup', { group: { id: '/g', apps: [{ ...app, id: 'web' }] } }),
+      2: act(30_000, 'request', { method: 'DELETE', path: '/v2/groups/g' }),
+    })
+    expect(summary(document)).toMatch(
+      /\n ?30.0 s \/g\/web has 1 instance serving, but should have none \| .* serving until 236 s\.\n/,
+    )
+  })
+})
+
+it('a wait that has ended still names the host that was full', () => {
+  expect(summary(saved('full-host'))).toContain(
+    '[20.0–89.9 s] | agent-1 would be allowed, but does not have 1 CPU free.\n',
+  )
+})
+
+it.each([
+  ['strategy-and-dead-host', 'from 40 s to 151.1 s'],
+  ['last-count', 'from 40 s on'],
+])('the upgrade strategy is not blamed for the wait for a dead host: %s', (name, period) => {
+  const text = summary(saved(name))
+  expect(`${text}\n`).toContain(`/shop had only 2 of 3 instances ${period}.\n`)
+  expect(text).toContain('| The upgrade strategy let Marathon kill 1 old instance before a new one was ready.')
+})
+
+it('a job that ends is named while a later one runs', () => {
+  const text = summary(saved('two-jobs'))
+  expect(text).toContain('ran past their time limits. Job “test” of ci has no tasks left: all failed.')
+  expect(text).toContain('0.0 s ci is running: 2 tasks on agent-2')
+})
+
+it('a time limit has no grace period', () => {
+  const { chapters, overview, end } = overviewOfRun(saved('time-limit'))
+  const labels = chapters.flatMap(({ id }) => overview.bodyAt(id, end).rows.map(({ label }) => label))
+  expect(summary(saved('time-limit')) + labels.join()).not.toContain('SIGKILL')
 })

@@ -74,7 +74,8 @@ function hasAwaitedStatus({ scan, chapter: { root, firstOrdinal }, workload: { h
 function sequelLabel(context: WorkloadContext, name: string): string {
   const { phrases, chapter, workload, state } = context
   if (state === 'ended') return phrases.t('label.ends', { name })
-  if (isDeploymentHanging(context)) return continuedRootLabel(context, name)
+  if (isDeploymentHanging(context) || state === 'stopping' || state === 'stopped')
+    return continuedRootLabel(context, name)
   if (state === 'waiting' && !beganWithLaunch(context)) return continuedRootLabel(context, name)
   if (state === 'failing') return phrases.t('label.continues', { name })
   const isRunning = state === 'running'

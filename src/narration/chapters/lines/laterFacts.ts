@@ -5,7 +5,8 @@
  *      0.0 s  red is waiting: no agent has 2 CPUs free (from 5 s on; 3 of 20 running)
  *     40.0 s  /api loses 1 instance on agent-2 … (2 of 3 running since 101.1 s)
  */
-import type { CensusGroup } from '#model/headcount.ts'
+import { type CensusGroup, oldServingCount } from '#model/headcount.ts'
+import { max } from 'd3'
 import { isLaunchPhase, isObstacle } from '#facts/waits/causeClasses.ts'
 import { joinEqualCauses, lengthOf } from '#facts/waits/lastingCauses.ts'
 import { censusAt } from '#facts/history/census.ts'
@@ -17,7 +18,9 @@ import type { Span, Wait, Workload } from '#facts/history/types.ts'
 import { isSameVariant } from '#facts/waits/stretches.ts'
 import type { Diagnosis } from '#facts/why/explain.ts'
 import { faultBetween, historiesOf } from '../facts.ts'
+import { MIN_PRINTED_PERIOD_MS } from '../summary.ts'
 import { diagnoseAt, stretchesBetween } from '../waits.ts'
+import { lineCount } from './status.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** A request, a kill or a plain launch takes effect within this time. */
@@ -112,24 +115,62 @@ export function lateStartRemark(context: WorkloadContext): string {
 }
 
 function countSinceMs(context: WorkloadContext, fromMs: number): number {
-  const { workload, moment } = context
-  return workload.isAppOrBcsProcess
-    ? steadySinceMs(serviceIn(historiesOf(workload), fromMs, moment.atMs, moment.ordinal))
-    : serviceSinceMs(context)
+  const { workload, census } = context
+  if (!workload.isAppOrBcsProcess) return serviceSinceMs(context)
+  const { atMs, ordinal } = census.moment
+  return steadySinceMs(serviceIn(historiesOf(workload), fromMs, atMs, ordinal))
 }
 
-/** Whether a wait that is over had its count only in its last instant, so that the count says nothing about it. */
+/** Since when the count has had its mix of old and new instances; 0 if it has no mix. */
+function mixSinceMs({ census }: WorkloadContext): number {
+  if (oldServingCount(census) === 0) return 0
+  const newRows = census.rows.filter(({ state, isOld }) => state === 'serving' && !isOld)
+  return max(newRows, (row) => row.sinceMs) ?? 0
+}
+
+/** Whether a chapter that is over had its count only in its last instant, so that the count says nothing about it. */
 export function hasFleetingCount(context: WorkloadContext): boolean {
-  if (!context.isChapterOver) return false
-  const sinceMs = countSinceMs(context, startOf(context))
+  if (!context.isChapterOver || hasOutcome(context)) return false
+  const sinceMs = Math.max(countSinceMs(context, startOf(context)), mixSinceMs(context))
   return sinceMs - startOf(context) > SAME_MOMENT_MS && context.moment.atMs - sinceMs < SAME_MOMENT_MS
 }
 
-/** Adds "since 101.1 s" to a count that is not full, and did not hold yet at the time that its line names. */
-export function datedCount(context: WorkloadContext, count: string, namedMs = startOf(context)): string {
-  const { phrases, census } = context
-  if (census.serving === census.wanted) return count
+/** The count for a line that covers a period. It has a time if it arose after `namedMs`, and is empty if it was fleeting. */
+export function periodCount(context: WorkloadContext, namedMs = startOf(context)): string {
+  const { phrases } = context
+  const count = lineCount(context)
+  if (count === '' || hasFleetingCount(context)) return ''
   const sinceMs = countSinceMs(context, namedMs)
-  const isLater = count !== '' && sinceMs - namedMs > SAME_MOMENT_MS
-  return isLater ? phrases.t('remark.since', { what: count, at: phrases.timestamp(sinceMs) }) : count
+  const mixMs = mixSinceMs(context)
+  if (mixMs - Math.max(sinceMs, namedMs) > SAME_MOMENT_MS)
+    return phrases.t('remark.mixFrom', { what: count, at: phrases.timestamp(mixMs) })
+  if (sinceMs - namedMs <= SAME_MOMENT_MS) return count
+  return lineCount(context, (what) => phrases.t('remark.since', { what, at: phrases.timestamp(sinceMs) }))
+}
+
+/** When a chapter's outcome became true, rounded like the times in sentences. The scheduler may have noticed later. */
+export function outcomeMs(context: WorkloadContext): number {
+  const atMs = context.census.serving > 0 ? serviceSinceMs(context) : context.moment.atMs
+  return Math.max(startOf(context), Math.round(atMs / 100) * 100)
+}
+
+const hasOutcome = ({ state }: WorkloadContext): boolean =>
+  state === 'running' || state === 'stopped' || state === 'ended'
+
+/** Whether the chapter took a while to reach its outcome, which then goes on. Its period is not that of the outcome. */
+export function hasLateOutcome(context: WorkloadContext): boolean {
+  const { scan, moment } = context
+  return (
+    hasOutcome(context) && moment.atMs - startOf(context) >= MIN_PRINTED_PERIOD_MS && !scan.isEndOfRun(moment.ordinal)
+  )
+}
+
+/** "/web had too many instances serving until 235.9 s", if the surplus that a chapter ended with is gone. */
+export function surplusEndSentence(context: WorkloadContext): string | false {
+  const { scan, phrases, workload, census, playbackOrdinal } = context
+  if (census.isBatch || census.serving <= census.wanted) return false
+  const levels = serviceIn(historiesOf(workload), census.moment.atMs, scan.timeOf(playbackOrdinal), playbackOrdinal)
+  const end = levels.find(({ serving, wanted }) => serving <= wanted)
+  if (!end) return false
+  return phrases.t('tell.surplusUntil', { name: phrases.nameOf(workload), at: phrases.timestamp(end.fromMs) })
 }

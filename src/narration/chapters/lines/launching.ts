@@ -13,7 +13,7 @@ import { endCauseOf, taskStepAt } from '../facts.ts'
 import { instanceCount } from '#facts/history/census.ts'
 import { nonEmptyTexts } from '../../text/phrases.ts'
 import { currentObstacle, diagnoseAt, sampledWaitsInChapter } from '../waits.ts'
-import { causeDate, datedCount } from './laterFacts.ts'
+import { causeDate, hasFleetingCount, periodCount } from './laterFacts.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { causeSentence, lineCount, progressOf, resultCount } from './status.ts'
 import { shortCauseText } from '../../text/shortCauseText.ts'
@@ -25,11 +25,11 @@ export function describeLaunching(context: WorkloadContext): WorkloadLineParts {
   const { scan, phrases, workload, moment } = context
   const situation = situationOf(context)
   const isCounted = context.state !== 'requested'
-  const progress = isCounted ? lineCount(context) : '' // "2 of 5 running", or empty if there is nothing to count yet.
+  const progress = isCounted && !hasFleetingCount(context) ? lineCount(context) : '' // "2 of 5 running", or empty if there is nothing to count yet.
   const parts: WorkloadLineParts = {
     result: progress ? resultCount(context, progress) : phrases.t(`brief.${situation}`),
     statement: (name) => phrases.t(`line.${situation}`, { name, count: instanceCount(tasksToStop(context)) }),
-    remark: progress && lineCount(context, (text) => datedCount(context, text)),
+    remark: progress && periodCount(context),
     cause: () => pendingCheck(context),
     sentences: () => {
       const cause = pendingCheck(context)

@@ -8,6 +8,7 @@ import type { ChapterLine } from './line.ts'
 /** How to read the fields of a `Chapter` that come from its line. The others are fixed when the chapter begins. */
 const LINE_FIELDS = {
   toMs: (line, fromMs) => Math.max(fromMs, line.toMs ?? fromMs),
+  summaryMs: (line) => line.summaryMs,
   label: (line) => line.label,
   result: (line) => line.result ?? '',
   shortResult: (line) => (line.result && line.shortResult) || '',

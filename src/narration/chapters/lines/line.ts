@@ -24,6 +24,7 @@ type OptionalField =
   | 'shortResult'
   | 'remark'
   | 'toMs'
+  | 'summaryMs'
   | 'outcome'
   | 'isTrouble'
   | 'isResultTrouble'
@@ -35,6 +36,8 @@ export interface ChapterLine extends Pick<Chapter, 'label' | 'title'>, Partial<P
   readonly caption: () => Caption
   /** The sentences that follow `title` in the command-line summary; by default those of the caption. */
   readonly details?: () => OptionalTexts
+  /** Why Marathon has killed instances. It follows the `details`, unless that would blame it for another loss. */
+  readonly killReasons?: () => OptionalTexts
   /** For a workload: its census, and the clauses about it, which precede all `details`. */
   readonly census?: Headcount
   readonly clauses?: () => readonly string[]
@@ -58,6 +61,8 @@ export interface WorkloadLineParts extends Pick<
   readonly title?: string
   /** Set if the statement and the headline have the count, although the state usually has none. */
   readonly hasCount?: boolean
+  /** Replaces a statement that has a count, to say when that was taken. */
+  readonly datedStatement?: ((name: string) => string) | undefined
   /** The caption's headline: "/api is running". By default it is the statement. */
   readonly headline?: (name: string) => string
   /** The caption's first sentences: "2 instances on agent-2." On the command line, the title says this. */

@@ -36,7 +36,7 @@ import {
 } from './launchTime.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { lossText } from '../../text/lossText.ts'
-import { isUnusual, lineClauses, newestServingCount, resultCount, servingInstances } from './status.ts'
+import { atMoment, isUnusual, lineClauses, newestServingCount, resultCount, servingInstances } from './status.ts'
 import { processEventSentences } from './stopped.ts'
 import { finishesEarlierUpgrade, upgradeSentences } from './versions.ts'
 
@@ -48,7 +48,7 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
   const running = servingInstances(context)
   const launched = instancesInMaster(ownRunningTasks(context), 'TASK_RUNNING', moment.atMs)
   const [manner, ends] = [chooseManner(context), endsOfJob(context)]
-  const { headline, statement, sentence, isCount } = statusWords(context, running, manner)
+  const { headline, statement, datedStatement, sentence, isCount } = statusWords(context, running, manner)
   const timing = describeLaunchTime(context)
   // A launch that has succeeded may have failed first. A loss that began the chapter is in its label.
   const hasFailed =
@@ -66,6 +66,7 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
     ...(lacksOwnInstances(context) && { isTrouble: true }),
     result: launchResult(context, launched, manner, timing),
     statement,
+    datedStatement,
     remark: endCountsText(phrases, ends) || (isSeries || isUntimed ? '' : timeRemark || lateStartRemark(context)),
     headline,
     captionIntro: () => (isUnusual(context) ? lineClauses(context).slice(0, 1) : [sentence]),
@@ -116,17 +117,22 @@ function statusWords(context: WorkloadContext, running: Instances, manner: Runni
   const hasOld = oldServingCount(census) > 0
   const isPlain =
     census.serving > 0 && !isShort(context) && !hasOld && (census.serving <= census.wanted || !isUnusual(context))
-  if (isPlain && !awaitsFirstCheck(context)) return { ...runningWords(phrases, running, manner), isCount: false }
+  if (isPlain && !awaitsFirstCheck(context))
+    return { ...runningWords(phrases, running, manner), datedStatement: undefined, isCount: false }
   const headline = (name: string): string =>
     phrases.t(lacksOwnInstances(context) ? 'line.short' : `line.${manner}`, { name })
   // The name may be that of the newest version, which does not "have" the old instances.
   const hasHeadline = hasOld || awaitsFirstCheck(context)
-  const statement = (name: string): string =>
-    hasHeadline
-      ? phrases.withDetail(headline(name), countText(phrases.words, census))
-      : countStatement(phrases.words, census, name)
+  const statementWith =
+    (dated: (count: string) => string) =>
+    (name: string): string =>
+      hasHeadline
+        ? phrases.withDetail(headline(name), countText(phrases.words, census, dated))
+        : countStatement(phrases.words, census, name, dated)
   const sentence = phrases.sentence(phrases.t('brief.serving', { running: census.serving, wanted: census.wanted }))
-  return { headline, statement, sentence, isCount: !hasHeadline || lacksOwnInstances(context) }
+  const statement = statementWith(String)
+  const datedStatement = statementWith(atMoment(context))
+  return { headline, statement, datedStatement, sentence, isCount: !hasHeadline || lacksOwnInstances(context) }
 }
 
 function chooseManner(context: WorkloadContext): RunningManner {

@@ -46,6 +46,18 @@ export function periodsByChapter(scan: Scan, ordinal: number): PeriodsByChapter 
   return told
 }
 
+/** Whether the app waited in these periods for a cause, such as a dead host, that a sequel or another chapter reports. */
+export function spanOtherWait(scan: Scan, id: string, periods: readonly ServicePeriod[], ordinal: number): boolean {
+  const chapter = scan.chaptersById.get(id)
+  return scan.chapters.some((other) => {
+    const isLater = other !== chapter || other.isSequel
+    const wait = isLater && other.workload === chapter?.workload ? other.waitAt(ordinal) : null
+    if (!wait) return false
+    const { atMs } = wait.diagnosedAt
+    return periods.some(({ fromMs, toMs }) => fromMs <= atMs && atMs <= (toMs ?? Infinity))
+  })
+}
+
 const causeOf = ({ candidates, step }: Damage) =>
   greatest(
     candidates.filter(({ ordinal }) => ordinal <= step.ordinal),

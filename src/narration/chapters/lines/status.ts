@@ -4,6 +4,7 @@ import { beliefAt } from '#facts/history/belief.ts'
 import { type Instances, instancesOnHosts, type Progress } from '#facts/history/instances.ts'
 import { beliefText } from '../../text/beliefText.ts'
 import { censusClauses, countText } from '../../text/censusText.ts'
+import { censusTranslator } from '../../text/factText.ts'
 import { whyText } from '../../text/whyText.ts'
 import type { Diagnosis } from '#facts/why/explain.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
@@ -39,6 +40,11 @@ export function resultCount(context: WorkloadContext, count = lineCount(context)
   const { phrases, census, isChapterOver } = context
   if (!isChapterOver || !isUnusual(context)) return count
   return phrases.t('brief.countAt', { counts: count, at: phrases.timestamp(census.moment.atMs) })
+}
+
+/** Adds "at 105 s" to a count. */
+export function atMoment({ phrases, moment }: WorkloadContext): (count: string) => string {
+  return (all) => censusTranslator(phrases.words)('census.at', { all, at: phrases.timestamp(moment.atMs) })
 }
 
 /** For a caption: "1 of 3 serving (the master still counts 3)." Empty in the ordinary case. */

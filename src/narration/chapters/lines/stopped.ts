@@ -10,10 +10,11 @@ import type { EndStep } from '#facts/history/types.ts'
 import { countStatement, countText } from '../../text/censusText.ts'
 import { shortCauseText } from '../../text/shortCauseText.ts'
 import { quoteMesosStatus } from '../endWording.ts'
-import { countsAt, taskStepAt, versionAt } from '../facts.ts'
+import { countsAt, endCauseOf, taskStepAt, versionAt } from '../facts.ts'
 import { type EndReason, lostTask } from '../lostTasks.ts'
 
 import type { WorkloadLineParts } from './line.ts'
+import { atMoment } from './status.ts'
 import { endCountsText } from './wording.ts'
 import { endsOfJob, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
@@ -30,9 +31,12 @@ function isForgotten({ counts: app, census }: WorkloadContext): boolean {
 }
 
 /** A summary has no rows, so it repeats those that tell of a process which did not stop as it should. */
-export function processEventSentences({ phrases, events }: WorkloadContext): readonly string[] {
+export function processEventSentences({ phrases, events, census }: WorkloadContext): readonly string[] {
+  const { ordinal } = census.moment
+  // A finished chapter still gets its workload's events, but only the stops that it has begun belong to its line.
+  const own = events.filter((event) => event.ordinal <= ordinal || (event.task && endCauseOf(event.task, ordinal)))
   return (['destroyed', 'sigkill', 'orphan'] as const).flatMap((kind) => {
-    const tasks = tasksOf(events.filter((event) => event.kind === kind))
+    const tasks = tasksOf(own.filter((event) => event.kind === kind))
     const params = { what: phrases.tasks(tasks), agents: phrases.agentsOf(tasks) }
     return tasks.length === 0 ? [] : phrases.sentence(phrases.t(`row.${kind}`, params))
   })
@@ -92,6 +96,7 @@ export function describeStoppedApp(context: WorkloadContext): WorkloadLineParts 
     ...(census.serving > 0 && {
       result: countText(phrases.words, census),
       statement: (name: string) => countStatement(phrases.words, census, name),
+      datedStatement: (name: string) => countStatement(phrases.words, census, name, atMoment(context)),
       hasCount: true,
     }),
     outcome: 'stopped',

@@ -8,7 +8,7 @@ import type { Diagnosis } from '#facts/why/explain.ts'
 import { acceptedTasks } from '../context.ts'
 import { nonEmptyTexts } from '../../text/phrases.ts'
 import { healthCheckRuleText } from '../rows/rules.ts'
-import { causeDate, datedCount, hasFleetingCount } from './laterFacts.ts'
+import { causeDate, hasFleetingCount, periodCount } from './laterFacts.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { causeSentence, isUnusual, lineCount, pendingCheckClause, progressOf, resultCount } from './status.ts'
 import { shortCauseText } from '../../text/shortCauseText.ts'
@@ -24,11 +24,10 @@ export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis):
   // The label of these chapters already says that the workload waits, but not that this cause is past.
   const isInLabel = !chapter.isSequel && chapter.events[0]?.kind === 'longWait'
   const tense = isChapterOver || isCauseGone ? 'waited' : 'waiting'
-  const hasCount =
-    isUnusual(context) || (census.wanted > 0 && !isDeploymentHanging(context) && !hasFleetingCount(context))
+  const hasCount = isUnusual(context) || (census.wanted > 0 && !isDeploymentHanging(context))
   const unhealthy = why === 'Unhealthy' && !phrases.words.hidesCauses ? tasksInStates(context, 'unhealthy') : []
   const date = causeDate(context, diagnosis)
-  const count = hasCount && lineCount(context, (text) => datedCount(context, text, date.fromMs))
+  const count = hasCount && periodCount(context, date.fromMs)
   const counts = phrases.words.series(nonEmptyTexts([count, endCountsText(phrases, ends)]))
   const words = waitingWords(phrases, census, diagnosis, isInLabel && !isChapterOver ? null : tense)
   // A request that has been met only in part says how far it has got. The result of a check is a count already.
@@ -36,7 +35,8 @@ export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis):
   const isShort = workload.isAppOrBcsProcess && census.serving < census.wanted
   const isAboutCheck = why === 'Unhealthy' || why === 'NotReady'
   const running = isPartlyMet && isShort && !isAboutCheck && lineCount(context)
-  const result = isAboutCheck && !phrases.words.hidesCauses ? resultCount(context, words.result) : words.result
+  const result =
+    isAboutCheck && !phrases.words.hidesCauses ? checkResult(context, diagnosis, words.result) : words.result
   return {
     ...words,
     statement: waitingWords(phrases, census, date.firstCause ?? diagnosis, tense).statement,
@@ -55,6 +55,13 @@ export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis):
     rule: () => unhealthy.length > 0 && healthCheckRuleText(context, unhealthy, cursor),
     facts: () => [progressOf(context), ...ends],
   }
+}
+
+/** A wait for a check is told by its count, unless that held only for an instant. */
+function checkResult(context: WorkloadContext, diagnosis: Diagnosis, count: string): string {
+  const { phrases, workload } = context
+  if (!hasFleetingCount(context)) return resultCount(context, count)
+  return phrases.t('brief.waited', { why: shortCauseText(phrases, diagnosis, workload) })
 }
 
 function heldStatusText({ scan, phrases, workload, moment }: WorkloadContext, diagnosis: Diagnosis): string | null {

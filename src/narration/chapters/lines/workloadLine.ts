@@ -27,11 +27,18 @@ import type { OverviewContext } from '../context.ts'
 import { chapterLabel, lossFacts, openingSentence, resultingKillText } from './beginning.ts'
 import { withEndedWait } from './endedWait.ts'
 import { describeFailing } from './failures.ts'
-import { withoutLaterFaults } from './laterFacts.ts'
+import {
+  hasFleetingCount,
+  hasLateOutcome,
+  surplusEndSentence,
+  withoutLaterFaults,
+  periodCount,
+  outcomeMs,
+} from './laterFacts.ts'
 import { describeLaunching, failsHealthCheck } from './launching.ts'
 import type { ChapterLine, WorkloadLineParts } from './line.ts'
 import { describeRunning } from './running.ts'
-import { countSentence, isUnusual, lineClauses, lineCount, servingInstances } from './status.ts'
+import { countSentence, isUnusual, lineClauses, servingInstances } from './status.ts'
 import { describeEndedJob, describeStoppedApp, describeStoppingApp } from './stopped.ts'
 import { omittedKeysText } from './updateEffects.ts'
 import { upgradeKillSentences } from './upgradeKills.ts'
@@ -55,45 +62,59 @@ export function workloadLine(overview: OverviewContext, context = workloadContex
     (isUnusual(context) || isPartlyFailing) &&
     !parts.hasCount &&
     /requested|failing|stopping|stopped/.test(context.state)
-  const remark = nonEmptyTexts([parts.remark, lacksCount && lineCount(context)]).join(context.phrases.t('semicolon'))
+  const remark = nonEmptyTexts([parts.remark, lacksCount && periodCount(context)]).join(context.phrases.t('semicolon'))
   const census = withoutLaterFaults(context)
+  const isLate = hasLateOutcome(context)
+  // The remark of a running workload, such as "took 7.1 s", explains the line's period.
+  const needsDate = isLate && !(context.state === 'running' && parts.remark)
+  // A line stays at its start if it tells what happened then. A first launch stands for its submission.
+  const isFirstLaunch = context.chapter.kind === 'launch' && !context.chapter.isSequel
+  const isMoved = needsDate && opening === null && !isFirstLaunch
+  const datedStatement = needsDate && !isMoved ? parts.datedStatement : undefined
+  const awaitsSurplusEnd = isLate && parts.datedStatement !== undefined && census.serving > census.wanted
+  const startMs = context.scan.timeOf(context.chapter.firstOrdinal)
   let cachedLabel: string | undefined
   return {
     ...parts,
     remark,
     census,
-    clauses: () => lineClauses({ ...context, census }, parts.cause?.()),
+    clauses: () => (hasFleetingCount(context) ? [] : lineClauses({ ...context, census }, parts.cause?.())),
     // Computed only if it is shown.
     get label() {
       return (cachedLabel ??= chapterLabel(context, workloadName(context)))
     },
     result: hasNoResultYet ? '' : parts.result,
     isResultTrouble: parts.isTrouble ?? false,
-    title: (hasNoResultYet && opening) || titleOf(context, opening, parts),
+    title:
+      (hasNoResultYet && opening) ||
+      titleOf(context, opening, { ...parts, statement: datedStatement ?? parts.statement }),
     toMs: context.moment.atMs,
+    summaryMs: isMoved ? outcomeMs(context) : datedStatement && startMs,
     caption: () => captionOf(context, parts),
     // The command line prints these below the title.
     details: () => [
+      awaitsSurplusEnd && surplusEndSentence(context),
       emptyVolumeSentence(context),
       ...summarySentences(context, parts),
       omittedKeysText(context),
       ...outsideSentences(context),
-      ...upgradeKillSentences(context),
       relaunchSentence(context),
     ],
+    killReasons: () => upgradeKillSentences(context),
     facts: () => [...(parts.facts?.() ?? []), servingInstances(context, 'old'), ...lossFacts(context)],
-    dependsOnTime: !context.isChapterOver || !context.census.isFinal,
+    dependsOnTime: !context.isChapterOver || !context.census.isFinal || awaitsSurplusEnd,
   }
 }
 
-/** The title has the cause of a wait. While the wait lasts, the summary adds the facts that the title lacks. */
+/** The title has the cause of a wait, and the summary adds the facts that the title lacks. */
 function summarySentences(context: WorkloadContext, parts: WorkloadLineParts): OptionalTexts {
   const { phrases, chapter, workload, census, playbackOrdinal, isCauseGone } = context
   if (!parts.cause) return parts.sentences?.() ?? []
   const cause = parts.cause()
-  if (!cause?.why || isCauseGone || (chapter.endAt(playbackOrdinal)?.ordinal ?? Infinity) < playbackOrdinal) return []
+  if (!cause?.why) return []
   const { side } = whySentences(phrases.words, cause.why, cause.facts, workload.framework, census.groups)
-  return [...side, parts.rule?.()]
+  const isOver = isCauseGone || (chapter.endAt(playbackOrdinal)?.ordinal ?? Infinity) < playbackOrdinal
+  return [...side, !isOver && parts.rule?.()]
 }
 
 function emptyVolumeSentence({ scan, phrases, chapter, workload, moment }: WorkloadContext): string | false {

@@ -17,10 +17,16 @@ function taskWithId(scan: Scan, ordinal: number, id: string): Task | undefined {
   return tasks.findLast((candidate) => scan.taskLog(candidate).killOrdinals !== null) ?? tasks.at(-1)
 }
 
+/** After a time limit, SIGKILL follows SIGTERM at once, whether or not the process would have stopped. */
+function hadNoGracePeriod(scan: Scan, sigkill: number): boolean {
+  const graceStart = scan.causes.causeOf(scan.causes.causeOf(sigkill))
+  return scan.trace.nameAt(scan.causes.causeOf(graceStart)).startsWith('maxCompletionTime')
+}
+
 /** `address` is `task:ID` or `process:ID`. */
 export function scanProcessEvent(scan: Scan, ordinal: number, address: string, kind: TaskEventKind): void {
   const task = taskWithId(scan, ordinal, address.slice(address.indexOf(':') + 1))
-  if (!task) return
+  if (!task || (kind === 'sigkill' && hadNoGracePeriod(scan, ordinal))) return
   // An orphan is a process that the BCS daemon starts although its task has already ended.
   if (kind === 'daemonStarts' && hasEnded(task, ordinal)) addTaskEvent(scan, { ordinal, kind: 'orphan', task })
   else if (kind === 'daemonStarts' || kind === 'download') addLaunchEvent(scan, { ordinal, kind, task })

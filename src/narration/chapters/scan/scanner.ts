@@ -29,6 +29,7 @@ import {
   scanProcessEvent,
   scanProcessExit,
 } from './processEvents.ts'
+import type { OnProgress } from '#base/progress.ts'
 import { ChapterProgress } from './progress.ts'
 import { scanHttpAnswer, scanRequest, scanRequestArrival } from './requestScan.ts'
 import { Scan } from './scan.ts'
@@ -45,6 +46,8 @@ import { scanStatusMessage } from './statuses.ts'
 import { CHANGING_REQUEST } from '#facts/records/cargo.ts'
 
 type Rule = readonly [names: readonly string[] | RegExp, handler: Handler]
+
+const PROGRESS_RECORDS = 256
 
 /** An HTTP answer is named by its status code. */
 const HTTP_ANSWER = /^\d{3}$/
@@ -81,7 +84,7 @@ export class Scanner {
   }
 
   /** Reads the records that the trace has gained since the last call. */
-  grow(): void {
+  grow(onProgress?: OnProgress): void {
     const { scan, jobs, progress } = this
     const { trace, scenario } = scan
     if (this.recordsRead === trace.count) return
@@ -98,6 +101,7 @@ export class Scanner {
         this.recordsRead = ordinal
         this.checkpoints.takeIfDue(ordinal)
       }
+      if (ordinal % PROGRESS_RECORDS === 0) onProgress?.(ordinal, trace.count)
       progress.beforeRecord(ordinal)
       while (jobs[0] && jobs[0].dueMs <= scan.timeOf(ordinal)) beginJob(scan, jobs.shift() as Job, ordinal)
       this.readRecord(ordinal)
