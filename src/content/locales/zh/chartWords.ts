@@ -215,7 +215,7 @@ export default {
   'chartGuard.hasWork': '它有任务',
   'chartGuard.usesV1Api': '它使用 HTTP',
   'chartGuard.hasPending': '有更新在等待',
-  'chartGuard.isPaused': '已暂停',
+  'chartGuard.isPaused': '暂停',
   'chartGuard.isTerminal': '任务已结束',
   'chartGuard.isLast': '是最后一个',
   'chartGuard.isLinkToAgent': '对方是代理节点',

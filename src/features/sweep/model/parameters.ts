@@ -67,11 +67,18 @@ export function variantOf(
   // Losses come last, because they are drawn from the agents that then exist.
   const ordered = [...parameters].sort((a, b) => Number(a.name === 'losses') - Number(b.name === 'losses'))
   for (const parameter of ordered) {
-    const rng = makeRng(seed, `parameter ${parameter.name}`)
+    const rng = rngOf(seed, parameter)
     const next = withParameter(variant, parameter.name, drawValue(parameter, rng), rng)
     if (next.ok) variant = next.value
   }
   return variant
+}
+
+const rngOf = (seed: number, { name }: Parameter): RngState => makeRng(seed, `parameter ${name}`)
+
+/** The value that a seed draws for each parameter, by the parameter's name. */
+export function valuesOf(seed: number, parameters: readonly Parameter[]): Readonly<Record<string, number>> {
+  return Object.fromEntries(parameters.map((one) => [one.name, drawValue(one, rngOf(seed, one))]))
 }
 
 function drawValue({ from, to }: Parameter, rng: RngState): number {
@@ -219,14 +226,10 @@ export function readParameters(text: string, document: ScenarioDocument): Result
     : ok(parameters)
 }
 
-/** The submitted apps as arguments. An id that several Marathons have is listed once for all, and once for each. */
-export function appArguments({ actions = [] }: ScenarioDocument, spell: (id: string) => string): readonly string[] {
+/** Apps as arguments. An id that several Marathons have is listed once for all, and once for each. */
+export function appArguments(apps: readonly { readonly id: string; readonly framework: string }[]): readonly string[] {
   const namesakes = new Map<string, Map<string, string>>()
-  for (const action of actions) {
-    if (action.do !== 'submitApp') continue
-    const id = String(action.app['id'] ?? '')
-    getOrAdd(namesakes, canonicalPath(id), () => new Map()).set(action.framework, spell(id))
-  }
+  for (const { id, framework } of apps) getOrAdd(namesakes, canonicalPath(id), () => new Map()).set(framework, id)
   return [...namesakes.values()].flatMap((ids) => {
     const qualified = ids.size > 1 ? [...ids].map(([framework, id]) => `${id},${framework}`) : []
     return [...new Set(ids.values()), ...qualified]
@@ -236,7 +239,10 @@ export function appArguments({ actions = [] }: ScenarioDocument, spell: (id: str
 /** Names of the parameters that this scenario has, without JSON pointers. */
 export function parameterNames(document: ScenarioDocument): readonly string[] {
   const refusing = document.frameworks.filter((framework) => hasRefuseSetting(framework, null)).map(({ id }) => id)
-  const apps = appArguments(document, (id) => id).map((app) => `instances(${app})`)
+  const submitted = (document.actions ?? [])
+    .filter((action) => action.do === 'submitApp')
+    .map(({ app, framework }) => ({ id: String(app['id'] ?? ''), framework }))
+  const apps = appArguments(submitted).map((app) => `instances(${app})`)
   return [
     'latencyMs',
     'losses',

@@ -4,7 +4,8 @@
  */
 import { redactForSharing, redactPosition } from '#content/scenarios/redaction.ts'
 import type { Words } from '#content/locales/words.ts'
-import type { HitGroup } from '#features/sweep/store/sweeping.ts'
+import type { HitGroup, Sweep } from '#features/sweep/store/sweeping.ts'
+import { readParameters, valuesOf } from '#features/sweep/model/parameters.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import { builtIn } from '#store/links/builtIn.ts'
 import { deflate } from '#store/links/deflate.ts'
@@ -18,7 +19,9 @@ import { Button } from '#ui/widgets/Button.tsx'
 import { CopyButton } from '#ui/widgets/CopyButton.tsx'
 import { useApp, useWords } from '#ui/widgets/context.ts'
 import { recordSentence } from '#ui/wording/sentence.ts'
+import { sweepFormChoices } from './draft.ts'
 import { Picture, useThumbnails } from './Picture.tsx'
+import { parameterText } from './SweepFields.tsx'
 import { searchStore, representativeRun, type ShownRun, shrinkHit, type ShrinkState } from './sweepSearch.ts'
 import styles from './sweep.module.css'
 
@@ -56,12 +59,25 @@ export function shrinkStatusText(words: Words, shrinkState: ShrinkState): string
   return t('shrunk', { ...counts, s: seconds(untilMs ?? 0) })
 }
 
+/** "number of agents: 3 · messages lost: 1". Empty if only the seed varies. */
+export function variedValuesText(words: Words, { vary, document }: Sweep, seed: number): string {
+  const parameters = readParameters(vary, document)
+  if (!parameters.ok) return ''
+  const { apps } = sweepFormChoices(document)
+  return Object.entries(valuesOf(seed, parameters.value))
+    .map(([name, value]) => parameterText(words.with('sweep').t, name, apps) + words.colon + words.number(value))
+    .join(' · ')
+}
+
 function HitDetails({ hitGroup, run }: { readonly hitGroup: HitGroup; readonly run: ShownRun }): ReactNode {
   const app = useApp()
   const words = useWords('sweep')
   const shrinkState = useStore(searchStore, (search) => search.shrinkBySeed.get(hitGroup.hit.seed))
   const condition = useStore(searchStore, (search) => search.sweep?.find ?? '')
   const { seed } = hitGroup.hit
+  const sweep = useStore(searchStore, (search) => search.sweep)
+  // A minimized scenario may no longer have these values.
+  const varied = sweep && shrinkState?.state !== 'done' ? variedValuesText(words, sweep, seed) : ''
   // The trace record at which the run met the condition.
   const { record, records: recordCount, position } = run.hit
   const canShrink = !shrinkState || shrinkState.state === 'failed'
@@ -73,6 +89,7 @@ function HitDetails({ hitGroup, run }: { readonly hitGroup: HitGroup; readonly r
   return (
     <div className="stack">
       <h3>{words.t('seed', { seed: String(seed) })}</h3>
+      {varied ? <p>{varied}</p> : null}
       <p>{recordSentence(words, record)}</p>
       <p className="muted">
         {words.t('moment', { n: position.ordinal + 1, count: recordCount, s: words.seconds(position.at) })}

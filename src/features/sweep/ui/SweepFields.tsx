@@ -151,7 +151,7 @@ export function SweepConditionFields({ draft, choices, errors, change }: FieldsP
 }
 
 /** Translates the name of a parameter such as `refuseMs(marathon)`. */
-function parameterText(t: Say<TextsOf<'sweep'>>, parameter: string, apps: readonly string[]): string {
+export function parameterText(t: Say<TextsOf<'sweep'>>, parameter: string, apps: readonly string[]): string {
   const [, setting, name] = /^([A-Za-z]+)(?:\((.+)\))?$/.exec(parameter) ?? []
   if (setting === 'latencyMs' || setting === 'losses' || setting === 'agents') return t(`parameter.${setting}`)
   if (setting === 'refuseMs') return name === undefined ? t('parameter.refuseMs') : t('parameter.refuseMsOf', { name })

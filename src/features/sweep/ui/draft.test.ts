@@ -33,6 +33,15 @@ describe('the form of a search', () => {
     }
   })
 
+  it('offers the wait of an app that is in a group, or that Marathon starts with', () => {
+    const group = { id: '/shop', apps: [{ id: 'db' }], groups: [{ id: 'front', apps: [{ id: 'web' }] }] }
+    const document = {
+      frameworks: [{ id: 'marathon', kind: 'marathon', apps: [{ id: 'old' }] }],
+      actions: [{ atMs: 1, do: 'submitGroup', framework: 'marathon', group }],
+    }
+    expect(sweepFormChoices(document).apps).toEqual(['/old', '/shop/db', '/shop/front/web'])
+  })
+
   it('offers each varied value once, then a path', () => {
     const names = ['latencyMs', 'losses']
     const one = nextParameter(names, [])

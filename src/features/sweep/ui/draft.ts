@@ -1,8 +1,9 @@
 /** Form values of a sweep (a search over many seeds): the condition to find, the seeds, and the parameters to vary. */
-import { isPlainObject, parseOrUndefined } from '#base/json.ts'
+import { isPlainObject, listOf, parseOrUndefined } from '#base/json.ts'
 import { appArguments, parameterNames } from '#features/sweep/model/parameters.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { canonicalPath } from '#model/marathon/ids.ts'
+import { appsOfAction, idOfDefinition } from '#facts/trace/owners.ts'
+import type { Action } from '#model/scenario/types.ts'
 import { shellWord } from '#ui/panels/share/dialog/curl.ts'
 import { parseStoredFields } from '#ui/widgets/useDraft.ts'
 
@@ -28,11 +29,24 @@ export interface DraftForm {
   readonly change: (part: Partial<SweepDraft>) => void
 }
 
+/** All apps and pods that a Marathon starts with or gets, also in a group or a raw request. */
+function marathonAppsOf(document: ScenarioDocument) {
+  const marathons = document.frameworks.filter(({ kind }) => kind === 'marathon')
+  return marathons.flatMap((marathon) => {
+    const stored = [...listOf(marathon, 'apps'), ...listOf(marathon, 'pods')].flatMap(
+      (app) => idOfDefinition(app) ?? [],
+    )
+    const actions = (document.actions ?? []).filter((action) => action['framework'] === marathon.id)
+    const sent = actions.flatMap((action) => appsOfAction(document, action as Action))
+    return [...stored, ...sent].map((id) => ({ id, framework: marathon.id }))
+  })
+}
+
 /** Choices that a scenario offers for the form. */
 export function sweepFormChoices(document: ScenarioDocument) {
   const roles = document.frameworks.flatMap((framework) => framework.roles ?? [framework.role ?? '*'])
   return {
-    apps: appArguments(document, canonicalPath),
+    apps: appArguments(marathonAppsOf(document)),
     roles: [...new Set(roles)],
     frameworks: document.frameworks.map(({ id }) => id),
     parameters: parameterNames(document),

@@ -84,6 +84,8 @@ export function arrowText(words: Words, chart: Chart, { name, moves }: Arrow): s
   if (name !== null) return eventText(words, name)
   const { t } = words.with('machine')
   const labels = new Set(movesToName(moves).map((move) => moveLabel(words, chart, move)))
+  // "if paused" adds nothing to "paused".
+  for (const guard of labels) labels.delete(t('machine.if', { guard }))
   const [first = '', second] = labels
   if (second === undefined) return first
   const both = t('machine.or', { a: first, b: second })
