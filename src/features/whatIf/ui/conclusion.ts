@@ -6,20 +6,25 @@ import type { Plan } from '#features/whatIf/narration/plan.ts'
 import type { SettingValue } from '#model/settings/types.ts'
 import { contrastText, findingText, twoFindingsText } from '#narration/text/conclusion.ts'
 import { sort } from 'd3'
-import { type Column, columnsOf, outageColumn } from './figures.ts'
+import { type Column, columnOf, columnsOf, outageColumn } from './figures.ts'
 import { namedValueText, valueText, type WhatIfWords } from './wording.ts'
 
-/** The subject's own column comes before those of its rivals. */
-function columnsByImportance(words: WhatIfWords, plan: Plan, outcomes: readonly Outcome[]): readonly Column[] {
+/** A value can avoid an outage by leaving no host for the replacements. */
+function staysDegraded({ service, runsAtMs }: Outcome, other: Outcome): boolean {
+  return service.isShort && !service.isDown && runsAtMs === null && other.runsAtMs !== null
+}
+
+function columnsByImportance(words: WhatIfWords, plan: Plan, one: Outcome, other: Outcome): readonly Column[] {
   const isRival = ({ owner }: Column): boolean => owner !== undefined && owner.framework !== plan.target.framework
-  const columns = sort(columnsOf(words, plan, outcomes), isRival)
-  const outage = outageColumn(words, plan, outcomes)
-  return outage ? [outage, ...columns] : columns
+  // What an upgrade costs in resources matters less than how long it takes.
+  const columns = sort(columnsOf(words, plan, [one, other]), (column) => isRival(column) || column.id === 'peak')
+  const lasting = staysDegraded(one, other) || staysDegraded(other, one) ? columnOf(words, plan, 'short') : null
+  return [lasting, outageColumn(words, plan, [one, other]), ...columns].filter((column) => column !== null)
 }
 
 /** The first figure that differs. If none does, the first that shows trouble. */
 function mainFigure(words: WhatIfWords, plan: Plan, one: Outcome, other: Outcome) {
-  const figures = columnsByImportance(words, plan, [one, other]).map(({ cellOf, head, owner }) => ({
+  const figures = columnsByImportance(words, plan, one, other).map(({ cellOf, head, owner }) => ({
     name: owner ? head : plan.target.name,
     isTrouble: cellOf(one).tone !== undefined,
     one: cellOf(one).finding,

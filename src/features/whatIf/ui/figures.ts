@@ -190,7 +190,7 @@ const FIGURES: Readonly<Record<Exclude<FigureId, 'teams'> | (typeof SERVICE_FIGU
   },
 }
 
-function columnOf(words: WhatIfWords, plan: Plan, id: keyof typeof FIGURES): Column {
+export function columnOf(words: WhatIfWords, plan: Plan, id: keyof typeof FIGURES): Column {
   const head = words.t(
     id === 'runsAt' && isTeam(plan.target.workload) ? 'figure.startedAt' : `figure.${id === 'lowest' ? 'worst' : id}`,
   )
