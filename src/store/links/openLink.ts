@@ -63,7 +63,7 @@ async function openScenarioLink(opener: Opener, fragment: string, options: OpenL
   const { writer } = opener
   if (options.throwsOnProblems && link.problems.length > 0) throw new Error(problemsText(opener, link))
   writer.set({ notices: writer.session.notices.filter(({ key }) => !key.startsWith('notice.link.')) })
-  const result = await applyLink(opener, link, { ...options, workspace })
+  const result = await applyLink(opener, link, { ...options, workspace, fragment })
   if (result === 'superseded') return result
   if (result !== 'opened') await openDefaultIfEmpty(opener)
   if (result === 'deleted') writer.notify({ key: 'notice.keep.deleted', params: {}, tone: 'warning' })

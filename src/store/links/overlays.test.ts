@@ -223,7 +223,9 @@ it('adds no entry in an embed', async () => {
   user.app.store.setState({ embed: true })
   await user.rest(user.open.dialog)
   await user.rest(user.close.dialog)
-  expect(user.visited().entries).toHaveLength(1)
+  await user.rest(user.submit)
+  await user.rest(() => void user.app.page.load('dead-host'))
+  expect(user.visited().entries).toEqual([expect.objectContaining({ hash: expect.stringContaining('dead-host') })])
 })
 
 /** A user who knows what Back and Forward should show. */

@@ -2,6 +2,7 @@
 export default {
   tagline: 'A simulated Mesos cluster',
   untitled: 'Shared run',
+  wholePage: 'Open the whole page',
   openLab: 'Edit a copy',
   return: 'Back to what was shared',
   answer: 'Answer',

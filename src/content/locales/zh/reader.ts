@@ -1,6 +1,7 @@
 export default {
   tagline: '模拟的 Mesos 集群',
   untitled: '分享的运行',
+  wholePage: '打开完整页面',
   openLab: '编辑副本',
   return: '返回分享的内容',
   answer: '结论',
