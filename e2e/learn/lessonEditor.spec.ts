@@ -81,7 +81,7 @@ test('a trainer writes a lesson, and its link plays in a fresh browser', async (
   await editor.region.getByText(editor.word('goal.help')).click()
   await editor.button('solution.record').click()
   await expect(editor.button('solution.save')).toBeDisabled()
-  await page.getByRole('button', { name: /^Request 4 CPUs/ }).click({ timeout: 60_000 })
+  await page.getByRole('button', { name: /^Lower .* to 4 CPUs/ }).click({ timeout: 60_000 })
   await editor.button('solution.save').click({ timeout: 60_000 })
   await editor.field('solution').fill('Ask for 4 CPUs.')
   expect(await violationsOf(axeOn(page))).toEqual([])

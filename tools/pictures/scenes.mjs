@@ -104,7 +104,7 @@ async function why({ page, url, save }) {
   }, HALF_FREE)
   // Waits for the first suggested change.
   await page
-    .getByRole('button', { name: /^Request .*CPU/ })
+    .getByRole('button', { name: /^Lower .*CPU/ })
     .first()
     .waitFor()
   save('why', await take(page))
