@@ -1,4 +1,4 @@
-/** Lists the latest stored runs on the opening page. It reads only their summaries, and loads only if there are any. */
+/** Lists the latest stored runs on the opening page. It reads only their summaries, so that it needs nothing of the lab. */
 import { indexedDbStorage } from '#store/persistence/indexedDb.ts'
 import { inOrderOfRecency, scenarioName } from '#store/persistence/runTitle.ts'
 import type { WorkspaceSummary } from '#store/persistence/summary.ts'

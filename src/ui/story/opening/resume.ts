@@ -3,13 +3,13 @@ import { watchClusterUse } from '#store/live/clusterUse.ts'
 import { mayHaveWorkspaces } from '#store/persistence/workspaceKeys.ts'
 import { STORES_WORK } from '#store/standalone.ts'
 import { find } from '../controls.ts'
+import { listRecentRuns } from './recentRuns.ts'
 
 const reveal = (host: HTMLElement, name: string): void => find(host, `[data-do="${name}"]`).removeAttribute('hidden')
 
 export async function offerRecentRuns(host: HTMLElement): Promise<void> {
   if (!STORES_WORK || !mayHaveWorkspaces(() => localStorage)) return
-  const listing = import('./recentRuns.ts').then(({ listRecentRuns }) => listRecentRuns(host))
-  if (!(await listing.catch(() => false))) reveal(host, 'latestRun')
+  if (!(await listRecentRuns(host).catch(() => false))) reveal(host, 'latestRun')
 }
 
 /** `showLive` opens the live cluster. Returns a function that stops listening to the server. */
