@@ -119,7 +119,7 @@ it.each([
   [
     'the lesson editor',
     ({ intents, panels }) => {
-      panels.setState({ editor: 'edit' })
+      panels.setState({ editor: 'writing' })
       intents.act(DRAIN, 'drain')
     },
   ],
