@@ -29,7 +29,7 @@ import { ReplayBar, ReplayedHeadline, StepButtons, useIsReplaying, WatchButton }
 import { LaunchSteps } from './LaunchSteps.tsx'
 import styles from './reader.module.css'
 import { type Mode, Sections, useTitle } from './Sections.tsx'
-import { NextSlot, FixesSlot } from './slots.tsx'
+import { FixesSlot } from './FixesSlot.tsx'
 import { WholeDiagram } from './WholeDiagram.tsx'
 
 const Strips = lazilyWithoutTexts(async () => (await import('../panels/inspect/machine/Strips.tsx')).Strips)
@@ -44,7 +44,7 @@ const MAX_TALL_CARDS = 6
 /** Whether the result is about an app that no host takes. The hosts then say more than the messages. */
 function isWait({ result, now, view }: Moment): boolean {
   if (!result?.waiting || !result.subject || result.splits.length > 0 || view.figure !== 'overview') return false
-  if (result.affected && !result.nextOffer) return false
+  if (result.verdictOn(result.subject).kind === 'failing' || (result.affected && !result.nextOffer)) return false
   const why = waitCauseAt(now, result.subject)?.why
   return Boolean(why) && why !== 'Backoff'
 }
@@ -60,8 +60,10 @@ function Hosts(): ReactNode {
 }
 
 function Diagram({ contentKey }: { readonly contentKey: string | null }): ReactNode {
+  // A deeper view has hundreds of rows, and the result belongs to the last ones.
+  const isLong = useSession(({ view }) => view.figure !== 'overview')
   return (
-    <WholeDiagram contentKey={contentKey}>
+    <WholeDiagram contentKey={contentKey} growsOnRequest={isLong}>
       <LiveDiagram />
     </WholeDiagram>
   )
@@ -144,7 +146,7 @@ export function DiagramPage(): ReactNode {
     <>
       <ReplayedHeadline headline={headline} title={title} />
       <div aria-live="polite" aria-atomic={!isReplaying}>
-        <MomentText moment={moment} />
+        <MomentText moment={moment} isPast />
       </div>
       {described ? <FixesSlot {...described} /> : null}
       {mode === 'steps' ? <LaunchSteps moment={moment} isCompact /> : null}
@@ -153,11 +155,10 @@ export function DiagramPage(): ReactNode {
   )
   return (
     <Sections
-      {...{ mode, headline, answer }}
+      {...{ mode, headline, answer, described }}
       controls={<Buttons {...{ moment, mode }} />}
       figure={<Figure {...{ moment, mode }} />}
     >
-      {described ? <NextSlot {...described} /> : null}
       {mode === 'steps' ? <LaunchSteps moment={moment} /> : null}
     </Sections>
   )

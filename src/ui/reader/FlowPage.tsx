@@ -7,7 +7,7 @@ import { useSession } from '../widgets/context.ts'
 import { ReplayBar, ReplayedHeadline, StepButtons, useIsReplaying, WatchButton } from './Controls.tsx'
 import styles from './reader.module.css'
 import { Sections, useTitle } from './Sections.tsx'
-import { FixesSlot, NextSlot } from './slots.tsx'
+import { FixesSlot } from './FixesSlot.tsx'
 
 export function FlowPage(): ReactNode {
   const { text, result } = useFlowText()
@@ -32,9 +32,5 @@ export function FlowPage(): ReactNode {
     </div>
   )
   const controls = isAtStart && mode !== 'replay' ? <WatchButton text="watchRun" /> : buttons[mode]
-  return (
-    <Sections {...{ mode, headline, answer, controls, figure }}>
-      {described ? <NextSlot {...described} /> : null}
-    </Sections>
-  )
+  return <Sections {...{ mode, headline, answer, controls, figure, described }} />
 }

@@ -8,7 +8,7 @@ import { type ExperimentEntry, experimentEntries } from '../acting/experimentMen
 import { useTestedExperiments } from '../caption/ResultWhatIf.tsx'
 import { type Choice, ChoiceList } from '../widgets/ChoiceList.tsx'
 import { useApp, useWords } from '../widgets/context.ts'
-import type { ResultProps } from './slots.tsx'
+import type { ResultProps } from './Sections.tsx'
 
 const avoidsTrouble = ({ experiment }: ExperimentEntry): boolean => experiment !== undefined && 'replay' in experiment
 
@@ -25,7 +25,8 @@ function useWhatIfChoices({ now, result }: ResultProps): readonly Choice[] {
   }))
 }
 
-export function NextQuestions({ now, result }: ResultProps): ReactNode {
+/** `below` appears together with the list, which would otherwise push it down. */
+export function NextQuestions({ now, result, below }: ResultProps & { readonly below: ReactNode }): ReactNode {
   const app = useApp()
   const words = useWords('reader')
   const described = { chapter: result.chapter, result }
@@ -36,11 +37,14 @@ export function NextQuestions({ now, result }: ResultProps): ReactNode {
   const { experiments, mayCompare = false } = suggestionsAt(now, described, false, tested)
   const entries = experimentEntries(app, words, now, experiments, { mayCompare, result })
   const choices = [...entries.filter(avoidsTrouble), ...whatIfs, ...entries.filter((entry) => !avoidsTrouble(entry))]
-  if (choices.length === 0) return null
+  if (choices.length === 0) return below
   return (
-    <section data-next-questions>
-      <h2>{words.t('next')}</h2>
-      <ChoiceList choices={choices} />
-    </section>
+    <>
+      <section data-next-questions>
+        <h2>{words.t('next')}</h2>
+        <ChoiceList choices={choices} />
+      </section>
+      {below}
+    </>
   )
 }

@@ -1,4 +1,6 @@
 /** The layout that all kinds of links share: the answer and its buttons, one figure, and what follows below. */
+import type { TraceMoment } from '#facts/trace/moment.ts'
+import type { Result } from '#narration/result/types.ts'
 import { isAtSharedMoment } from '#store/links/arrival.ts'
 import { type CSSProperties, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react'
 import { Progress } from '../shell/Progress.tsx'
@@ -8,6 +10,13 @@ import { Unbroken } from '../widgets/Unbroken.tsx'
 import styles from './reader.module.css'
 
 const Setup = lazily(async () => (await import('./Setup.tsx')).Setup)
+const NextQuestions = lazily(async () => (await import('./NextQuestions.tsx')).NextQuestions)
+const ReplyChanges = lazily(async () => (await import('../panels/explain/compare/Changes.tsx')).ReplyChanges)
+
+export interface ResultProps {
+  readonly now: TraceMoment
+  readonly result: Result
+}
 
 /** As in `preview.ts`. */
 export function useTitle(): string {
@@ -76,11 +85,22 @@ interface SectionsProps {
   readonly answer: ReactNode
   readonly controls?: ReactNode
   readonly figure: ReactNode
+  /** The result whose next questions are listed. */
+  readonly described?: ResultProps | null
   /** Stands between the figure and the setup. */
   readonly children?: ReactNode
 }
 
-export function Sections({ mode = 'rest', headline, answer, controls, figure, children }: SectionsProps): ReactNode {
+/** For a reply, what its sender has changed. Its length is unknown at the first paint, so it follows the answer. */
+function Reply(): ReactNode {
+  const earlier = useSession((session) =>
+    isAtSharedMoment(session) && session.comparedWith === null ? session.arrival?.earlier?.document : undefined,
+  )
+  return earlier ? <ReplyChanges before={earlier} /> : null
+}
+
+export function Sections(props: SectionsProps): ReactNode {
+  const { mode = 'rest', headline, answer, controls, figure, described, children } = props
   const { t } = useWords('reader')
   const title = useTitle()
   const answerElement = useRef<HTMLElement>(null)
@@ -89,25 +109,28 @@ export function Sections({ mode = 'rest', headline, answer, controls, figure, ch
   useLayoutEffect(() => (mode === 'rest' ? undefined : scrollTo(0, 0)), [mode])
   return (
     <div className={`reader-sections ${styles.sections}`} data-mode={mode} style={style}>
-      <section
-        ref={answerElement}
-        className={`reader-answer ${styles.answer}`}
-        aria-label={t('answer')}
-        tabIndex={-1}
-        data-caption
-        data-main-focus
-        data-repeats-title={(mode !== 'replay' && headline === title) || undefined}
-      >
-        {answer}
-      </section>
-      {controls ? <div className={styles.controls}>{controls}</div> : null}
+      <div className={styles.lead}>
+        <section
+          ref={answerElement}
+          className={`reader-answer ${styles.answer}`}
+          aria-label={t('answer')}
+          tabIndex={-1}
+          data-caption
+          data-main-focus
+          data-repeats-title={(mode !== 'replay' && headline === title) || undefined}
+        >
+          {answer}
+          <Reply />
+        </section>
+        {controls ? <div className={styles.controls}>{controls}</div> : null}
+      </div>
       <div ref={figureElement} className={`reader-figure ${styles.figure}`}>
         {figure}
         <Progress />
       </div>
       <div className={styles.more}>
         {children}
-        <Setup />
+        {described ? <NextQuestions {...described} below={<Setup />} /> : <Setup />}
       </div>
     </div>
   )

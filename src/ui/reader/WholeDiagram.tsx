@@ -12,15 +12,16 @@ const MAX_HEIGHT_PX = 1100
 interface WholeDiagramProps {
   /** The sheet starts at its least height again when this changes. With null it does not grow. */
   readonly contentKey: string | null
+  readonly growsOnRequest?: boolean
   readonly children: ReactNode
 }
 
-export function WholeDiagram({ contentKey, children }: WholeDiagramProps): ReactNode {
+export function WholeDiagram({ contentKey, growsOnRequest = false, children }: WholeDiagramProps): ReactNode {
   const { t } = useWords('reader')
   const sheet = useRef<HTMLDivElement>(null)
   const key = `${contentKey} ${useSize(sheet).width}`
   const [neededPx = 0, setNeededPx] = useKeyedState<number>(key)
-  const [limitPx = MAX_HEIGHT_PX, setLimitPx] = useKeyedState<number>(key)
+  const [limitPx = growsOnRequest ? 0 : MAX_HEIGHT_PX, setLimitPx] = useKeyedState<number>(key)
   const grows = contentKey !== null
   // A diagram shows more where it has more room, so a sheet that also shrank would never come to rest.
   useLayoutEffect(() => {

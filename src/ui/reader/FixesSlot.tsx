@@ -1,19 +1,12 @@
-/** The tested fixes and the next questions of a result. Their code loads after the figure. */
+/** The box of a wait's tested fixes. Their code loads after the figure. */
 import { subjectToFix } from '#narration/suggestions/experiments.ts'
-import type { Result } from '#narration/result/types.ts'
-import type { TraceMoment } from '#facts/trace/moment.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
 import styles from './reader.module.css'
-
-export interface ResultProps {
-  readonly now: TraceMoment
-  readonly result: Result
-}
+import type { ResultProps } from './Sections.tsx'
 
 const TestedFixes = lazily(async () => (await import('./TestedFixes.tsx')).TestedFixes)
-export const NextSlot = lazily(async () => (await import('./NextQuestions.tsx')).NextQuestions)
 
 /** It has the room for two fixes from the start, so that nothing moves when they arrive. */
 export function FixesSlot({ now, result }: ResultProps): ReactNode {
