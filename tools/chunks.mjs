@@ -60,7 +60,8 @@ export const CHUNKS = [
   chunk('base', usedBy(SIMULATOR), neededBy(STORY)),
   chunk('model', neededBy(SIMULATOR), usedBy(PAGE)),
   chunk('simulator', neededBy(SIMULATOR)),
-  chunk('history', usedBy(SIMULATOR), neededBy(MAIN, LAB, DIAGRAM, FLOW)),
+  chunk('history', usedBy(SIMULATOR), neededBy(MAIN, READER, READER_DIAGRAM, READER_FLOW)),
+  chunk('labModel', usedBy(SIMULATOR), neededBy(LAB, DIAGRAM, FLOW)),
   // The lab's lazy texts include these, and must not import the story's code with them.
   { name: 'storyTexts', test: /\/locales\/\w+\/story\.ts$/ },
   chunk('common', neededBy(STORY), neededBy(MAIN, LAB, DIAGRAM, FLOW, TEXTS)),
@@ -70,8 +71,11 @@ export const CHUNKS = [
   chunk('views', neededByEachLabView, neededByReader, (id) => /\/src\/(facts|narration|views)\//.test(id)),
   chunk('store', neededByEachLabView, neededByReader, (id) => id.includes('/src/store/')),
   chunk('page', neededByEachLabView, neededByReader),
-  // Both views use it, but nothing else does. As a dependency, it would go to the first of them.
-  { name: 'easing', test: /\/node_modules\/d3-ease\// },
+  // The diagram, Flow and the timeline all use these. As dependencies, they would go to the first of them.
+  {
+    name: 'd3',
+    test: /\/node_modules\/d3-(color|dispatch|ease|format|interpolate|scale|selection|timer|transition)\//,
+  },
   // The demo plays in Flow, so the lesson player must not need the diagram's file.
   chunk('diagramAndPlayer', neededBy(DIAGRAM), neededBy(PLAYER), neededByReader),
   // The reader's page has the lab's figures, but none of its forms, menus and timeline.
@@ -82,7 +86,7 @@ export const CHUNKS = [
   chunk('diagramView', neededBy(DIAGRAM)),
   chunk('flow', neededBy(FLOW), neededBy(READER_FLOW)),
   chunk('flowView', neededBy(FLOW)),
-  chunk('reader', neededBy(READER)),
+  chunk('reader', neededBy(READER, READER_DIAGRAM, READER_FLOW), (id) => /\/reader\/(?!\w+Page\.tsx)/.test(id)),
 ].map((group, place, all) => ({ ...group, priority: all.length - place }))
 
 /** The texts of each language are named after its code: `en` and `en-lazy`. */

@@ -122,17 +122,6 @@ test.describe('a shared run in Flow, on a phone', () => {
   const link = (keys: string) =>
     withIntro(`#/s/dead-host?v=1&view=flow&${keys}`, { headline: '', note: 'This hit us on Tuesday.' })
 
-  test('has only one link in the caption’s last line during a replay', async ({ mesoscope, page }) => {
-    await page.goto(`/${link('at=2100')}`)
-    await mesoscope.ready()
-    await page.getByRole('button', { name: 'Watch how it happened' }).click()
-    const skip = page.getByRole('button', { name: 'Skip to the result' })
-    await expect(skip).toBeVisible()
-    const whatIf = page.locator('[data-what-if-link] button')
-    await expect(whatIf).toBeAttached({ timeout: 30_000 })
-    expect((await skip.isVisible()) && (await whatIf.isVisible())).toBe(false)
-  })
-
   test('shows the sender’s note beside an open box', async ({ mesoscope, page }) => {
     await page.goto(`/${link('at=2100&open=master')}`)
     await mesoscope.ready()

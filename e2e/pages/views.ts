@@ -2,8 +2,10 @@
 import { expect } from '@playwright/test'
 import type { Key } from './dictionary.ts'
 import { SIDE_PANELS, type SidePanel } from '#store/session/sidePanels.ts'
+import { MACHINES, OUTAGE, WAIT, WHAT_IF } from '#ui/reader/links.fixture.ts'
 import { LessonEditor } from './lessonEditor.ts'
 import type { Mesoscope } from './mesoscope.ts'
+import { Reader } from './reader.ts'
 
 export interface View {
   readonly name: string
@@ -200,6 +202,11 @@ const MENUS: readonly View[] = [
   },
 ]
 
+const READER: readonly View[] = Object.entries({ WAIT, OUTAGE, MACHINES, WHAT_IF }).map(([kind, link]) => ({
+  name: `reader ${kind}`,
+  open: ({ page }) => new Reader(page).open(link),
+}))
+
 export const VIEWS = {
   page: PAGE,
   beside: [beside('transcript'), beside('machine')],
@@ -208,4 +215,5 @@ export const VIEWS = {
   dialogs: DIALOGS,
   data: DATA,
   menus: MENUS,
+  reader: READER,
 } as const

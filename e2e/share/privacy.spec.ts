@@ -11,6 +11,7 @@ import { MARKER, SECRET_APP, SECRET_DOCKER_APP, SECRET_STATE } from '../../src/m
 import { addresses, recordAddresses, unpacked } from '../pages/addresses.ts'
 import { LiveServer } from '../pages/liveServer.ts'
 import type { Mesoscope } from '../pages/mesoscope.ts'
+import { Reader } from '../pages/reader.ts'
 import { expect, test } from '../test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -82,7 +83,8 @@ test('the secrets of a bundle survive Back and a reload, and are in nothing made
   await expect.poll(async () => unpacked(await field.inputValue())).toContain(`${MARKER}-env`)
 
   await page.goto('about:blank')
-  await mesoscope.open(new URL(link).hash)
+  await page.goto(link)
+  await new Reader(page).complete()
   await expect.poll(async () => (await mesoscope.state()).record).toBe(900)
   await expect(mesoscope.notices.getByRole('listitem')).toHaveCount(0)
 })

@@ -1,19 +1,26 @@
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test'
 import { withIntro } from '#model/link/intro.ts'
+import { MACHINES, OUTAGE, WAIT } from '#ui/reader/links.fixture.ts'
+import { held } from '../pages/held.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { Overview } from '../pages/overview.ts'
+import { Reader, WORDS } from '../pages/reader.ts'
+import { PHONE } from '../pages/windows.ts'
 import { expect, test } from '../test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-const NOTE = '<b>This</b> hit us on Tuesday.'
-const STEP = '/#/s/first-app?v=1&at=240&view=overview'
+const NOTE = WORDS.note
 
 async function newVisitor(browser: Browser, options: BrowserContextOptions): Promise<Page> {
   return (await browser.newContext(options)).newPage()
 }
 
-test('a note reaches its recipient, above the result, and survives a reload', async ({ mesoscope, page, browser }) => {
+test('a link from Share opens a page to read, and Back returns to it from the lab', async ({
+  mesoscope,
+  page,
+  browser,
+}) => {
   const overview = new Overview(mesoscope)
   await overview.open()
   await overview.example('plain')
@@ -26,44 +33,93 @@ test('a note reaches its recipient, above the result, and survives a reload', as
   const field = mesoscope.dialog.getByRole('textbox', { name: 'Link', exact: true })
   await expect(field).toHaveValue(/&h=.*&say=/)
 
-  const phone = await newVisitor(browser, { viewport: { width: 390, height: 664 } })
+  const phone = await newVisitor(browser, { viewport: PHONE, reducedMotion: 'reduce' })
   const recipient = new Mesoscope(phone)
+  const reader = new Reader(phone)
   await phone.goto(await field.inputValue())
-  const introduction = phone.locator('[data-shared-run]')
-  const watch = introduction.getByRole('button', { name: 'Watch how it happened' })
-  await expect(introduction).toContainText('Shared run of a simulated Mesos cluster')
-  await expect(watch).toBeInViewport({ ratio: 1 })
-  await expect(phone.locator('[data-caption] > [aria-live]')).toBeInViewport({ ratio: 0.99 })
-  await expect(phone.locator('[data-preview]')).toHaveCount(0)
+  const watch = reader.button('Watch how it happened')
+  await expect(reader.title).toHaveText(/^\/web was down for/)
+  for (const part of [reader.note, reader.answer, watch]) await expect(part).toBeInViewport({ ratio: 0.99 })
   const { record } = await recipient.state()
 
   await recipient.goto(50)
   await expect(phone).toHaveURL(/at=50&/)
   await phone.reload()
+  await reader.button('Back to what was shared').click()
+  await expect(reader.note).toHaveText(NOTE)
   await watch.click()
   await expect(recipient.button('transport.pause')).toBeVisible()
-  await expect(introduction).toContainText(NOTE)
-  await new Overview(recipient).skipToResult()
+  await reader.button('Skip to the result').click()
   await expect.poll(() => recipient.state()).toMatchObject({ record, playing: false })
-  await introduction.getByRole('button', { name: 'Close this introduction' }).click()
-  await expect(introduction).toHaveCount(0)
+
+  await reader.openLab()
+  await expect(reader.note).toHaveCount(0)
+  await expect(phone).not.toHaveURL(/say=/)
+  expect(await recipient.state()).toMatchObject({ record })
+  await phone.goBack()
+  await expect(reader.note).toHaveText(NOTE)
   await phone.context().close()
 })
 
-test('a link shows its words before any script file, but none of a lesson', async ({ browser, baseURL }) => {
-  const link = withIntro(STEP, { headline: '/web was down', note: NOTE })
+test.describe('on a phone', () => {
+  test.use({ viewport: PHONE, hasTouch: true })
+
+  test('the first paint has the words in their final places, and the lab does not load', async ({ page, context }) => {
+    const requested: string[] = []
+    context.on('request', (request) => requested.push(request.url()))
+    const release = await held(context, '**/assets/page-*.js')
+    const heading = { above: 'After agent-1 lost power', headline: '/shop was down for 86\u00A0s' }
+    await page.goto(`/${withIntro(OUTAGE, { ...WORDS, ...heading })}`, { waitUntil: 'commit' })
+    const placesIn = (root: string) =>
+      page.locator(root).evaluate(async (element) => {
+        await document.fonts.load('12px Geist')
+        return [...element.querySelectorAll('h1, .reader-note, .reader-answer h2')].map((text) => {
+          const { x, y, height } = text.getBoundingClientRect()
+          return { x, y, height, text: text.textContent.replaceAll(/\s/g, ' ') }
+        })
+      })
+    await expect(page.locator('[data-preview] .reader-note')).toHaveText(NOTE)
+    const first = await placesIn('[data-preview]')
+    release()
+    await new Reader(page).complete()
+    expect(first).toHaveLength(3)
+    expect(await placesIn('[data-reader]')).toEqual(first)
+    expect(requested.filter((url) => /\/assets\/(lab|labModel|diagramView|flow)-/.test(url))).toEqual([])
+    // The page scrolls, and not the diagram.
+    expect(await page.locator('[data-scroll-area]').evaluate((area) => area.scrollHeight - area.clientHeight)).toBe(0)
+  })
+
+  test('all four rows of “Who knows what” fit above Next', async ({ page }) => {
+    const reader = new Reader(page)
+    await reader.open(MACHINES)
+    const rows = page.locator('[data-machine-row]')
+    await expect(rows).toHaveCount(4)
+    const last = await rows.last().boundingBox()
+    expect(last.y + last.height).toBeLessThan((await reader.button('Next').boundingBox()).y)
+  })
+
+  test('nothing moves while the fixes are tested', async ({ page }) => {
+    await page.goto(`/${withIntro(WAIT, WORDS)}`)
+    const hosts = page.locator('[data-hosts]')
+    const before = await hosts.boundingBox()
+    await expect(page.locator('[data-fixes] li')).toHaveCount(2, { timeout: 60_000 })
+    expect((await hosts.boundingBox()).y).toBe(before.y)
+  })
+})
+
+test('the first paint is in the reader’s language, and a lesson’s link has none', async ({ browser, baseURL }) => {
+  const link = withIntro('/#/s/first-app?v=1&at=240&view=overview', WORDS)
   const cases = [
-    ['en', link, /^\s*\/web was down\s+This is a simulation.*\s+The sender writes: <b>This<\/b>/],
-    ['zh-CN', link, /^\s*\/web was down\s+这是模拟.*\s+分享者留言： <b>This<\/b>/],
-    ['en', `${link}&lesson=twelve-steps`, /^\s*This is a simulation[^.]*\.\s*$/],
-    ['en', `${STEP}&h=%E4&say=_w`, /^\s*This is a simulation[^.]*\.\s*$/],
+    ['zh-CN', link, [/模拟的 Mesos 集群\s+What happened/]],
+    ['en', '/#/s/first-app?v=1&h=%E4&say=_w', [/A simulated Mesos cluster\s+Shared run\s*$/]],
+    ['en', `${link}&lesson=twelve-steps`, []],
   ] as const
-  for (const [locale, address, text] of cases) {
+  for (const [locale, address, texts] of cases) {
     const page = await newVisitor(browser, { locale })
     await page.route('**/assets/**', () => undefined)
     await page.goto(`${baseURL}${address}`, { waitUntil: 'commit' })
-    await expect(page.locator('[data-preview]')).toBeInViewport()
-    await expect(page.locator('[data-preview]')).toHaveText(text)
+    await expect(page.getByRole('progressbar')).toBeVisible()
+    await expect(page.locator('[data-preview]')).toHaveText([...texts])
     await page.context().close()
   }
 })

@@ -5,6 +5,7 @@ import { TEXTS } from '#content/locales/allLanguages.ts'
 import { MARKER } from '#model/secrets/secrets.fixture.ts'
 import type { Route } from '@playwright/test'
 import { Mesoscope } from '../pages/mesoscope.ts'
+import { Reader } from '../pages/reader.ts'
 import { CHALLENGE, PART_TEXTS, SECRET_LESSON, SECRET_RUN, TEMPLATE, withApp, writeWebPage } from '../pages/webPage.ts'
 import { expect, test } from '../test.ts'
 
@@ -33,6 +34,15 @@ async function saveFromDialog(mesoscope: Mesoscope, name: string): Promise<strin
 async function open(mesoscope: Mesoscope, url: string): Promise<void> {
   await mesoscope.page.goto(url)
   await mesoscope.ready()
+  await mesoscope.drawn()
+}
+
+/** A saved run opens as a page to read. */
+async function openInLab(mesoscope: Mesoscope, url: string): Promise<void> {
+  await mesoscope.page.goto(url)
+  const reader = new Reader(mesoscope.page)
+  await reader.complete()
+  await reader.openLab()
   await mesoscope.drawn()
 }
 
@@ -67,6 +77,7 @@ test('a saved run opens offline at its moment, without its password, and saves a
   expect(await scenarioText(recipient)).not.toContain(MARKER)
   await reload(recipient)
   await isAt(recipient, 150)
+  await new Reader(recipient.page).openLab()
   await recipient.goto(170)
   await open(recipient, await save(recipient, 'again.html'))
   await isAt(recipient, 170)
@@ -91,6 +102,7 @@ test('a run with a password survives a reload, and is neither stored nor linked 
   ])
   expect(stored).toEqual([])
 
+  await new Reader(page).openLab()
   await mesoscope.run('command.copyLink')
   await expect(mesoscope.button('share.webPage')).toBeVisible()
   await expect(mesoscope.button('share.copy')).toBeHidden()
@@ -134,7 +146,7 @@ test('a built-in lesson opens without another run before it, and is saved', asyn
 })
 
 test('the file warns before a change is lost, and then opens its own run', async ({ mesoscope, submit, page }) => {
-  await open(mesoscope, await writeWebPage(output('run.html'), SECRET_RUN))
+  await openInLab(mesoscope, await writeWebPage(output('run.html'), SECRET_RUN))
   const original = await scenarioText(mesoscope)
   await submit.open()
   await submit.send()

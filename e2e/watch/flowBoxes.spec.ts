@@ -192,10 +192,10 @@ test.describe('on a phone, Flow has 45% of the height', () => {
     await openAt(mesoscope, 115_000, [POWER_OFF])
     await expect(page).toHaveURL(/at=\d{3}/)
     const say = Buffer.from('agent-1 lost power. Why does it take so long until /web is back?').toString('base64url')
-    const link = `${page.url()}&h=${say}&say=${say}`
+    const link = `${page.url()}&say=${say}`
     await page.goto('about:blank')
     await page.goto(link)
-    await expectRoom(page)
+    await expect(page.locator('[data-flow] [data-host]').first()).toBeInViewport()
     const headline = page.locator('[data-caption] h2')
     for (const one of [headline, page.getByRole('button', { name: 'Watch how it happened' })])
       await expect(one).toBeInViewport({ ratio: 0.99 })

@@ -27,6 +27,7 @@ describe.skipIf(!isInstalled)('a saved web page in Safari’s engine', () => {
     await loadAgain()
     await browser.until('the saved moment', () => window.mesoscope.getState().record === 150)
     expect(await browser.run(() => indexedDB.databases())).toEqual([])
+    await browser.click(TEXTS.en.reader.openLab)
     await browser.click('Scenario: Billing')
     await browser.click('Diagnose real logs…')
     await browser.click(TEXTS.en.logs.sample)

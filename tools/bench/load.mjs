@@ -12,7 +12,9 @@ const STEP = '#/s/first-app?v=1&view=overview&at=235'
 const SHARED_RESULT =
   '#/s/playground?v=1&at=2148&t=106034&n=TASK_RUNNING&view=overview&h=L3dlYiB3YXMgZG93biBmb3IgODYgcwpBZnRlciBhZ2VudC0xIGxvc3QgcG93ZXI&x=Nc7BCsIwDAbgV5GcK2snXnrzAcQHGD10W6pFm5a2Y8jYu5uKnkK-H5J_GKSAzk7VRyoghg1svRbQSkqpBMwRNJRlDL5eUgIBLtuAa8xP9mCzrY9IzJZDvYGfmbsVR6YptKW8ENPBk_Pk67txWtp5AQED6LPqBXgq1dKE7Kd9F_8KPVeQvwoprphvzrVXd6TK9J1HBbsx5gM'
 /** The headline in the first paint, or else in the computed result. */
-const HEADLINE = '[data-preview] strong, [data-caption] [data-impact]'
+const HEADLINE = '[data-preview] :is(strong, h1), [data-caption] [data-impact]'
+/** A row of the shared result's diagram. While the link's moment is still simulated, the diagram has none. */
+const FIGURE = '[data-diagram][aria-busy=false] [data-row]'
 const FLOW = '#/s/running-cluster?v=1'
 const FLOW_ROW = '[data-flow] [data-records]'
 /** How long a visitor looks at the opening page before clicking Watch. */
@@ -112,6 +114,7 @@ async function visit(browser, url, slowUrl) {
   const opening = await once(browser, url)
   const lab = await once(browser, `${url}#/s/first-app`)
   const link = await untilDrawn(browser, url + OWN_SCENARIO, '[data-chapter]')
+  const shared = await untilDrawn(browser, url + SHARED_RESULT, FIGURE)
   const flow = await untilDrawn(browser, url + FLOW, FLOW_ROW)
   const watch = await untilDrawn(browser, slowUrl, FLOW_ROW, { click: '[data-word=watch]', isServerSlow: true })
   const row = (name, value, unit = 'ms') => ({ bench: 'load', case: name, unit, value })
@@ -122,6 +125,8 @@ async function visit(browser, url, slowUrl) {
     row('lab by a link: ready for interaction, mid phone', lab.ready),
     row('link with its own scenario: first chapter, mid phone', link.drawn),
     row('link with its own scenario: files before the first chapter', link.kb, 'kB gzip'),
+    row('shared link: its figure, mid phone', shared.drawn),
+    row('shared link: files before its figure', shared.kb, 'kB gzip'),
     row('link to Flow: first row, mid phone', flow.drawn),
     row('link to Flow: files before the first row', flow.kb, 'kB gzip'),
     row('click on Watch: first row, mid phone, gzip', watch.drawn),

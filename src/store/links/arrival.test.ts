@@ -1,7 +1,9 @@
 import { withIntro } from '#model/link/intro.ts'
 import { describe, expect, it } from 'vitest'
 import { markImported } from '../session/branches.ts'
-import { closeIntroduction, isIntroducing, isReceivedRun } from './arrival.ts'
+import { currentBranch } from '../session/session.ts'
+import { isAtSharedMoment, isExperiment, isReading, isReceivedRun } from './arrival.ts'
+import { openLab, returnToShared } from './reading.ts'
 import { powerFailure, recipientOf } from './received.fixture.ts'
 import { sharedLinkOf } from './sharedLink.ts'
 import { tabTitle } from './tabTitle.ts'
@@ -11,36 +13,52 @@ type Page = Awaited<ReturnType<typeof recipientOf>>
 const share = ({ app, session }: Page) => sharedLinkOf(session(), app.panels.getState())
 const DOWN = /^\/web was down for \d+ s/
 
-describe('the introduction', { tags: 'long' }, () => {
-  it('comes with an old link too, and stays until the run is changed', async () => {
+describe('the reader’s page', { tags: 'long' }, () => {
+  it('does not open for a link without words, whose arrival ends when the run is changed', async () => {
     const { app, session } = await recipientOf(await linkOf((await powerFailure()).session()))
-    const { cursor } = session()
-    app.playback.seekTime(15_000)
-    app.intents.setView({ figure: 'sequence' })
-    expect(isIntroducing(session())).toBe(true)
-    expect(session().arrival?.place?.cursor).toEqual(cursor)
+    expect([isReading(session()), isReceivedRun(session())]).toEqual([false, true])
     app.intents.act({ do: 'crashMaster' }, 'crash')
     expect(session().arrival).toBeNull()
   })
 
-  it('can be closed, and the run is still a received one', async () => {
-    const { app, session } = await recipientOf(await share(await powerFailure()))
-    closeIntroduction(app.opener.writer)
-    expect([isIntroducing(session()), isReceivedRun(session())]).toEqual([false, true])
+  it('keeps the shared run through an experiment, and returns to it', async () => {
+    const { app, work, session } = await recipientOf(await share(await powerFailure()))
+    const { cursor, view } = session()
+    const { document } = currentBranch(session())
+    app.intents.act({ do: 'crashMaster' }, 'crash')
+    work()
+    app.intents.setView({ figure: 'sequence' })
+    expect([isReading(session()), isExperiment(session()), isAtSharedMoment(session())]).toEqual([true, true, false])
+    returnToShared(app)
+    expect(session()).toMatchObject({ cursor, view })
+    expect(currentBranch(session()).document).toBe(document)
+    expect([isExperiment(session()), isAtSharedMoment(session())]).toEqual([false, true])
   })
 
-  it('is not for your own work', async () => {
+  it('gives way to the lab at the same moment, where an action edits the run in place', async () => {
+    const { app, session } = await recipientOf(await share(await powerFailure()))
+    const { cursor, current } = session()
+    openLab(app)
+    expect([isReading(session()), session().cursor]).toEqual([false, cursor])
+    app.intents.act({ do: 'crashMaster' }, 'crash')
+    expect(session()).toMatchObject({ current, arrival: null })
+  })
+
+  it('opens for your own work too, as a preview', async () => {
     const sender = await powerFailure()
     await sender.open(await share(sender))
-    expect(sender.session().arrival).toBeFalsy()
+    expect([isReading(sender.session()), isReceivedRun(sender.session())]).toEqual([true, false])
   })
 
-  it('needs a note for an unchanged built-in scenario', async () => {
+  it('opens for a headline, a note or a title, and closes for a plain address', async () => {
     const link = '#/s/first-app?v=1&at=240'
-    const { session, open } = await recipientOf(withIntro(link, { headline: 'Step 10' }))
-    expect(isIntroducing(session())).toBe(false)
-    await open(withIntro(link, { note: 'Look' }))
-    expect(isIntroducing(session())).toBe(true)
+    const { session, open } = await recipientOf(link)
+    for (const words of [{ headline: 'Step 10' }, { note: 'Look' }, { title: 'Why?' }]) {
+      await open(withIntro(link, words))
+      expect(session().arrival).toMatchObject({ ...words, isReading: true })
+      await open(link)
+      expect(isReading(session())).toBe(false)
+    }
   })
 
   it('reports a damaged note', async () => {

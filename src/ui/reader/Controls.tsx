@@ -1,5 +1,7 @@
 /** The buttons of a run: Watch at a result, Back and Next at a step, and the bar of a replay. */
 import { pageOverviewOf } from '#narration/contest/pageOverview.ts'
+import { isAtSharedMoment, isExperiment } from '#store/links/arrival.ts'
+import { initialCursorOf } from '#store/links/builtIn.ts'
 import { play } from '#store/playback/example.ts'
 import { watchRecap } from '#store/playback/recap.ts'
 import { targetAhead, targetOf } from '#store/playback/target.ts'
@@ -23,6 +25,15 @@ export function useIsReplaying(): boolean {
   const isReplaying = isPlaying || (wasReplaying && isUnfinished)
   if (isReplaying !== wasReplaying) setWasReplaying(isReplaying)
   return isReplaying
+}
+
+/** A reader who is stepping keeps Back and Next at the results on the way. */
+export function useIsAtOwnResult(): boolean {
+  return useSession((session) => isAtSharedMoment(session) || (isExperiment(session) && session.selection === null))
+}
+
+export function useIsAtStart(): boolean {
+  return useSession(({ cursor, base }) => cursor.ordinal < 0 || cursor.at === initialCursorOf(base).at)
 }
 
 /** The records of the Overview's rows between two records, and those two. The rows are far more even than the times. */

@@ -4,7 +4,6 @@ import type { Moment } from '#views/moment/moment.ts'
 import { showsSummary } from '#views/moment/summary.ts'
 import { headingOf } from '#views/steps/heading.ts'
 import { isExperiment } from '#store/links/arrival.ts'
-import { initialCursorOf } from '#store/links/builtIn.ts'
 import { sharedSession } from '#store/links/reading.ts'
 import { momentOf } from '#store/playback/moment.ts'
 import { selectFirstRow } from '#store/playback/firstRow.ts'
@@ -25,7 +24,15 @@ import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
 import { lazily, lazilyWithoutTexts } from '../widgets/lazily.tsx'
 import { useMoment } from '../widgets/useMoment.ts'
 import { BeforeAndAfter } from './BeforeAndAfter.tsx'
-import { ReplayBar, ReplayedHeadline, StepButtons, useIsReplaying, WatchButton } from './Controls.tsx'
+import {
+  ReplayBar,
+  ReplayedHeadline,
+  StepButtons,
+  useIsAtOwnResult,
+  useIsAtStart,
+  useIsReplaying,
+  WatchButton,
+} from './Controls.tsx'
 import { LaunchSteps } from './LaunchSteps.tsx'
 import styles from './reader.module.css'
 import { type Mode, Sections, useTitle } from './Sections.tsx'
@@ -120,10 +127,11 @@ function Figure({ moment, mode }: { readonly moment: Moment; readonly mode: Mode
 function Buttons({ moment: { result, chapter }, mode }: { readonly moment: Moment; readonly mode: Mode }): ReactNode {
   const app = useApp()
   const { t } = useWords('reader')
-  const isAtStart = useSession(({ cursor, base }) => cursor.ordinal < 0 || cursor.at === initialCursorOf(base).at)
+  const isAtStart = useIsAtStart()
+  const isAtOwnResult = useIsAtOwnResult()
   if (mode === 'replay') return <ReplayBar />
   if (isAtStart) return <WatchButton text="watchRun" />
-  if (mode === 'steps' || !result) return <StepButtons />
+  if (mode === 'steps' || !result || !isAtOwnResult) return <StepButtons />
   return (
     <>
       <WatchButton />

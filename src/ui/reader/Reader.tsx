@@ -1,17 +1,17 @@
 /** The page that a shared link opens: the sender's title and note, and below them the page for the link's kind. */
-import icon from '../../../public/icon.svg?raw'
 import { isAtSharedMoment, isExperiment } from '#store/links/arrival.ts'
 import { openLab } from '#store/links/reading.ts'
 import { showsFlow } from '#store/session/flow.ts'
 import type { Session } from '#store/session/session.ts'
-import { type ReactNode, useLayoutEffect } from 'react'
+import { type ReactNode, useLayoutEffect, useState } from 'react'
 import { DeferUntilRecordsArrive } from '../shell/DeferUntilDiagramDrawn.tsx'
 import { Dialogs } from '../shell/Dialogs.tsx'
 import { ErrorBoundary } from '../shell/ErrorBoundary.tsx'
 import { Notices } from '../shell/Notices.tsx'
-import { DiagramPage, FlowPage } from '../shell/views.ts'
+import { DiagramPage, FlowPage, preloadView } from '../shell/views.ts'
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
+import { Icon } from '../widgets/Icon.tsx'
 import { lazily } from '../widgets/lazily.tsx'
 import { Tips } from '../widgets/Tip.tsx'
 import { ExperimentNote, ReturnButton } from './ExperimentNote.tsx'
@@ -40,15 +40,22 @@ function kindOf(session: Session): keyof typeof PAGES {
 function TopBar({ hasReturn }: { readonly hasReturn: boolean }): ReactNode {
   const app = useApp()
   const { t } = useWords('reader')
+  const [isLoadingLab, setLoadingLab] = useState(false)
+  // The page stays until the lab can appear in one piece.
+  const loadLab = async (): Promise<void> => {
+    setLoadingLab(true)
+    await preloadView(showsFlow(app.store.getState()) ? 'flow' : 'diagram')
+    openLab(app)
+  }
   return (
     <header className="reader-top">
       <a className="reader-logo" href="#/story" aria-label="Mesoscope" data-tip={t('top.story')}>
-        <img src={`data:image/svg+xml,${encodeURIComponent(icon)}`} alt="" />
+        <Icon name="logo" />
         <b>Mesoscope</b>
       </a>
       <span className="reader-tagline">{hasReturn ? <ReturnButton /> : t('tagline')}</span>
-      <Button className={styles.openLab} data-open-lab onClick={() => openLab(app)}>
-        {t('openLab')}
+      <Button className={styles.openLab} data-open-lab onClick={() => void loadLab()}>
+        {t(isLoadingLab ? 'dialog.loading' : 'openLab')}
       </Button>
     </header>
   )
@@ -64,7 +71,7 @@ export function Reader(): ReactNode {
   const isChanged = useSession(isExperiment)
   const Page = PAGES[kind]
   // A choice at the end of the page leads to another answer.
-  useLayoutEffect(() => scrollTo(0, 0), [kind, branch])
+  useLayoutEffect(() => void scrollTo(0, 0), [kind, branch])
   // The page's code loads while the run is simulated.
   useLayoutEffect(() => void Page.preload(), [Page])
   return (

@@ -101,19 +101,19 @@ function Reply(): ReactNode {
 
 export function Sections(props: SectionsProps): ReactNode {
   const { mode = 'rest', headline, answer, controls, figure, described, children } = props
-  const { t } = useWords('reader')
+  const { t } = useWords('overview')
   const title = useTitle()
   const answerElement = useRef<HTMLElement>(null)
   const figureElement = useRef<HTMLDivElement>(null)
   const style = { '--figure-top': `${useTop(figureElement, answerElement)}px` } as CSSProperties
-  useLayoutEffect(() => (mode === 'rest' ? undefined : scrollTo(0, 0)), [mode])
+  useLayoutEffect(() => void (mode !== 'rest' && scrollTo(0, 0)), [mode])
   return (
     <div className={`reader-sections ${styles.sections}`} data-mode={mode} style={style}>
       <div className={styles.lead}>
         <section
           ref={answerElement}
           className={`reader-answer ${styles.answer}`}
-          aria-label={t('answer')}
+          aria-label={t('caption')}
           tabIndex={-1}
           data-caption
           data-main-focus

@@ -13,6 +13,8 @@ import styles from './notices.module.css'
 const SHORT_MS = 8000
 const LONG_MS = 20_000
 const MAX_DETAILS = 8
+/** The notices that offer another run. */
+const OFFERS = ['notice.latestRun', 'notice.live']
 
 /** How long a notice shows, ms; null until it is closed. One with a button stays, unless it only reports an event. */
 function lifetimeOf({ key, tone, button, details }: Notice): number | null {
@@ -71,9 +73,9 @@ export function Notices(): ReactNode {
   const hasDialog = useOpenPanels(({ dialog }) => dialog !== null)
   // The offer of another run would cover the dialog's buttons.
   const isPostponed = (notice: Notice): boolean =>
-    postponed.includes(notice) || (hasDialog && ['notice.latestRun', 'notice.live'].includes(notice.key))
+    postponed.includes(notice) || (hasDialog && OFFERS.includes(notice.key))
   const isOnReaderPage = useSession(isReading)
-  const isForLab = (notice: Notice): boolean => isAboutBranches(notice) || notice.key === 'notice.latestRun'
+  const isForLab = (notice: Notice): boolean => isAboutBranches(notice) || OFFERS.includes(notice.key)
   const isShown = (notice: Notice): boolean => !isPostponed(notice) && !(isOnReaderPage && isForLab(notice))
   const notices = useSession((session) => session.notices).filter(isShown)
   return (

@@ -5,7 +5,6 @@ export default {
   wholePage: 'Open the whole page',
   openLab: 'Edit a copy',
   return: 'Back to what was shared',
-  answer: 'Answer',
   watch: 'Watch how it happened',
   watchRun: 'Watch the run',
   watchBoth: 'Watch both runs',

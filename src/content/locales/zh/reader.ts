@@ -4,7 +4,6 @@ export default {
   wholePage: '打开完整页面',
   openLab: '编辑副本',
   return: '返回分享的内容',
-  answer: '结论',
   watch: '观看事情的经过',
   watchRun: '观看运行',
   watchBoth: '观看两次运行',
