@@ -106,6 +106,7 @@ test.describe('on a phone', () => {
     await client.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: fingers(20) })
     await client.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: fingers(90) })
     await client.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
-    await expect(page.getByRole('button', { name: 'Whole run' })).toBeVisible()
+    // A trial fails if the sheet covers the button.
+    await page.getByRole('button', { name: 'Whole run' }).tap({ trial: true })
   })
 })

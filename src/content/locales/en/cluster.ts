@@ -66,7 +66,7 @@ export default {
   'fit.hostHasIt': 'Already runs {name} ({rule})',
   'fit.placeHasIt': '{name} already runs in {field} {value} ({rule})',
   'fit.noAttribute': 'Has no {field}, which {name}’s constraint needs',
-  'brief.hasIt': 'at its limit',
+  'brief.perHost': '{limit} per host',
   'brief.noAttribute': 'has no {field}',
   'fit.role': '{name} does not accept the role of this agent’s free resources',
   'fit.gpus': 'Kept for apps that use GPUs',

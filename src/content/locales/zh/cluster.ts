@@ -61,7 +61,7 @@ export default {
   'fit.hostHasIt': '已在运行 {name}（{rule}）',
   'fit.placeHasIt': '{field} {value} 中已在运行 {name}（{rule}）',
   'fit.noAttribute': '没有 {name} 的约束所需的 {field}',
-  'brief.hasIt': '已达上限',
+  'brief.perHost': '每台限 {limit} 个',
   'brief.noAttribute': '没有 {field}',
   'fit.role': '{name} 不接受这些空闲资源所属的角色',
   'fit.gpus': '留给使用 GPU 的应用',

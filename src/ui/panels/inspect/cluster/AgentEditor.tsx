@@ -106,12 +106,12 @@ export function AgentEditor({ id }: { readonly id: string }): ReactNode {
       <header>
         <h3>{startsAtMs > 0 ? words.t('from', { s: words.number(startsAtMs / 1000, 1) }) : words.t('fromStart')}</h3>
       </header>
-      {isLive ? <p className="muted">{words.t('opensBranch')}</p> : null}
       <AgentFields agent={agent}>
         <Button variant="link" onClick={() => removeAgent(app, words, id)}>
           {words.t('removeAgent')}
         </Button>
       </AgentFields>
+      {isLive ? <p className="muted">{words.t('opensBranch')}</p> : null}
       <AgentTasks id={id} />
     </section>
   )

@@ -90,7 +90,7 @@ function spreadNote(words: ClusterWords, name: string, misfit: Misfit, site: Sit
   if (value === undefined) return noteOf(t('fit.noAttribute', { name, field }), t('brief.noAttribute', { field }))
   const rule = misfitText(words, misfit)
   if (limit === null) return noteOf(name + words.colon + rule, rule)
-  if (isHostField(field)) return noteOf(t('fit.hostHasIt', { name, rule }), rule, t('brief.hasIt'))
+  if (isHostField(field)) return noteOf(t('fit.hostHasIt', { name, rule }), rule, t('brief.perHost', { limit }))
   return noteOf(t('fit.placeHasIt', { name, rule, field: field.replace(/^@/, ''), value }), rule)
 }
 

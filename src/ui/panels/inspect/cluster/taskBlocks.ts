@@ -26,7 +26,8 @@ const COUNTABLE = { px: 7, maxFraction: 0.4 }
 const OUTLINE_MARGIN_PX = 1.5
 
 export function agentBar(view: ClusterView, bar: bars.Bar, agent: AgentView): Box[] {
-  return [...tasksBar(view, bar, agent, view.tasksOf(agent)), ...requestOutline(view, bar, agent)]
+  // The outline lies below the blocks, so that it does not cross their labels.
+  return [...requestOutline(view, bar, agent), ...tasksBar(view, bar, agent, view.tasksOf(agent))]
 }
 
 /** A request that does not fit ends where the bar does, so that it reaches into the used part by the missing amount. */
