@@ -65,7 +65,7 @@ it.each([
     'bound to its reservation',
     /No agent with/,
   ],
-  ['second-incident', '1 on agent-3 [61.0–73.0 s]', '/cart is running again', /25.0–180.9/],
+  ['second-incident', '61.0 s  /cart is running again', '/cart is running again', /25.0–180.9/],
 ])('the summary of %s says “%s”, and the page “%s”', { tags: 'long' }, (name, inSummary, onPage, wrong) => {
   const run = read(documentOf(name))
   expect(summaryOf(run)).toContain(inSummary)

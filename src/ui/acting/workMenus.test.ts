@@ -50,7 +50,7 @@ it('has the results of a crash loop that is rolled back, and of a full cluster t
     })
   await act(WEB)
   await act({ ...WEB, do: 'updateApp', replace: true, app: { ...WEB.app, cmd: 'sleep 2; exit 1' } })
-  expectResult('was updated', /^\/web is down$/, true)
+  expectResult('was updated', /^Version 2 of \/web keeps failing$/, true)
   await choose('Roll back /web')
   expectResult('was rolled back', /^\/web is running again$/, false)
   await choose('Upgrade to version 4')
