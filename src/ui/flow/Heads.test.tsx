@@ -68,7 +68,7 @@ describe('a host', () => {
   it('draws a request for more than its free memory, in one unit', async () => {
     await boxesOf(SHORT_OF_MEMORY)
     expect(textOf('agent-1')).toContain('Memory: 1.07 GB free, /api needs 2 GB')
-    expect(boxOf('agent-1').querySelector('[data-memory="3000"] [data-request="2048"]')).not.toBeNull()
+    expect(boxOf('agent-1').querySelector('[data-memory="3000"] [data-needed="2048"]')).not.toBeNull()
   })
 
   it('names the app of a request in a narrower box too', async () => {
@@ -103,7 +103,7 @@ describe('a host', () => {
   it('shows memory and offers in an exercise, but not the request', async () => {
     const { seekRow } = await boxesOf(SHORT_OF_MEMORY, { hidesCauses: true })
     expect(textOf('agent-1')).toContain('1.07 GB free')
-    expect(document.querySelector('[data-request]')).toBeNull()
+    expect(document.querySelector('[data-needed]')).toBeNull()
     seekRow(({ kind, fromMs }) => kind === 'offer' && fromMs >= 20_000)
     expect(document.querySelectorAll('[data-offered-to=marathon]')).toHaveLength(2)
   })

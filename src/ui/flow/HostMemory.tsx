@@ -83,7 +83,7 @@ export function HostMemory(props: HostMemoryProps): ReactNode {
         )
       })}
       {request ? (
-        <rect {...rectOf(request.mem, totalMb)} y={y - 1.5} height={height + 3} rx={3} data-request={request.mem} />
+        <rect {...rectOf(request.mem, totalMb)} y={y - 1.5} height={height + 3} rx={3} data-needed={request.mem} />
       ) : null}
       <text x={labelX} y={y + height + LABEL_PX}>
         {label}

@@ -93,7 +93,7 @@ export function drawRequest(
   const height = HEIGHT_PX[lines.length > 2 ? 'narrowRequest' : 'request']
   const linePx = lines.length > 2 ? LINE_PX - 1 : LINE_PX
   const top = 2
-  drawBox(tag, request, top, height).attr('data-request', neededCpus)
+  drawBox(tag, request, top, height).attr('data-needed', neededCpus)
   const offerColor = scene.colorOf({ framework: row.framework ?? '', app: null })
   if (offer) drawHatched(tag.append('g').attr('class', 'offered').style('color', offerColor), offer, top, height)
   for (const [index, line] of lines.entries()) {

@@ -74,7 +74,7 @@ describe('the sheet', () => {
     const cpus = (from, to) => placeCpus(lanes, lanes.hosts[0], { from, to })
     const offers = all('[data-kind=offer]:not([data-minor]) [data-tag=offer] > rect:first-child').map(placeOf)
     expect([offers[0], offers.at(-1)]).toEqual([cpus(0, 3), cpus(2, 3)])
-    const request = placeOf(all('[data-request="2"]')[0])
+    const request = placeOf(all('[data-needed="2"]')[0])
     expect(request.width).toBeCloseTo(cpus(1, 3).width)
     expect(request.x).toBeCloseTo(cpus(1, 3).x)
     expect(all('[data-tag=refused]').map(textOf)).toEqual([expect.stringMatching(/^✕ \/api needs 2\sCPUs/)])
