@@ -2,7 +2,7 @@
 import { hasSubjectKind } from '#model/lesson/document.ts'
 import { explainedGoal } from '#store/session/lessonStores.ts'
 import { useStore } from 'zustand'
-import { useOpenPanels } from './context.ts'
+import { useOpenPanels, useSession } from './context.ts'
 
 /**
  * Whether a lesson's question with a correct answer is open. One whose answers play their outcome (`moment`) does not
@@ -18,9 +18,16 @@ export function useHasOpenQuestion(): boolean {
   })
 }
 
+/** The run that plays towards a choice of requests would show the cause before the learner has asked for it. */
+function useIsPlayingToRequests(): boolean {
+  const isNext = useOpenPanels(({ lesson, part }) => (lesson?.parts[part + 1]?.requests?.length ?? 0) > 1)
+  return useSession(({ playing }) => isNext && playing)
+}
+
 /** True while such a question is open, and until the learner has found a challenge's cause with "Why?". */
 export function useHidesCauses(): boolean {
   const goal = useOpenPanels(({ lesson, part }) => lesson?.parts[part]?.goal)
   const isExplained = useStore(explainedGoal) === goal
-  return useHasOpenQuestion() || (goal?.cause !== undefined && !isExplained)
+  const isPlayingToRequests = useIsPlayingToRequests()
+  return useHasOpenQuestion() || isPlayingToRequests || (goal?.cause !== undefined && !isExplained)
 }

@@ -1,6 +1,6 @@
 /** Texts of a lesson's requests to Marathon, and of its runbook. */
 export default {
-  ask: 'Ask Marathon for',
+  ask: 'Ask Marathon:',
   choose: 'Choose a request to see Marathon’s reply.',
   waiting: 'Waiting for the reply…',
   failed: 'The reply could not be simulated: {why}',

@@ -1,5 +1,5 @@
 export default {
-  ask: '向 Marathon 查询',
+  ask: '向 Marathon 查询：',
   choose: '选择一个请求，查看 Marathon 的响应。',
   waiting: '正在等待响应…',
   failed: '无法模拟响应：{why}',

@@ -38,7 +38,7 @@ function rightFix(request: LessonRequest | undefined, afterMs: number): Omit<Ans
 
 /** The three places to look, each with what its reply means. */
 function choices(...options: [queue: Option, app: Option, deployments: Option]): LessonRequest[] {
-  const labels = [both('the queue', '队列'), both('the app', '应用'), both('the deployments', '部署')]
+  const labels = [both('Queue', '队列'), both('App', '应用'), both('Deployments', '部署')]
   return options.map(([request, text], n) => ({ label: labels[n] as Bilingual, ...request, text }))
 }
 type Option = readonly [LessonRequest, Bilingual]
@@ -486,10 +486,10 @@ export const ON_CALL = lesson({
   runbook: [
     {
       symptom: both('The app never starts', '应用一直起不来'),
-      request: getQueue('lastUnusedOffers.reason'),
+      request: getQueue('app.id', 'lastUnusedOffers.reason'),
       fix: both(
-        'Change what the first reason names: a role, a constraint, CPUs, memory or a port. If the list stays empty, the cluster is full, or another framework is holding the offers.',
-        '修改第一个原因所指的内容：角色、约束、CPU、内存或端口。如果列表一直为空，说明集群已满，或者别的框架占着邀约。',
+        'Find a host that should fit, and change what its first reason names: a role, a constraint, CPUs, memory or a port. If the list stays empty, the cluster is full, or another framework is holding the offers.',
+        '找到本该放得下的主机，修改它的第一个原因所指的内容：角色、约束、CPU、内存或端口。如果列表一直为空，说明集群已满，或者别的框架占着邀约。',
       ),
     },
     {
@@ -502,10 +502,10 @@ export const ON_CALL = lesson({
     },
     {
       symptom: both('It is running, but its deployment never ends', '应用在运行，部署却一直完成不了'),
-      request: getApp('/my-app', 'tasksHealthy', 'lastTaskFailure.message'),
+      request: getApp('/my-app', 'tasksHealthy', 'healthChecks', 'readinessChecks', 'lastTaskFailure.message'),
       fix: both(
-        'A check is failing. Correct its port or path, or raise gracePeriodSeconds for a slow start.',
-        '有检查没有通过。改正它的端口或路径；如果只是启动慢，就提高 gracePeriodSeconds。',
+        'A health or readiness check has not passed, even if no failure is listed. Correct its port or path, or raise gracePeriodSeconds for a slow start.',
+        '有健康检查或就绪检查没有通过，即使没有列出任何失败。改正它的端口或路径；如果只是启动慢，就提高 gracePeriodSeconds。',
       ),
     },
     {

@@ -97,8 +97,8 @@ export const THREE_REASONS = lesson({
       progress: both('/db gets a smaller request', '/db 减少了申请量'),
       title: both('/db is running', '/db 已经运行'),
       text: both(
-        'Next comes /web, with 3 small instances. Its constraint hostname:UNIQUE allows only one on each host.',
-        '接下来是 /web，它有 3 个小实例。它的约束 hostname:UNIQUE 规定每台主机只能放一个。',
+        'The old version stayed queued until the new one ran, so Marathon declined a few more offers. Next comes /web, with 3 small instances. Its constraint hostname:UNIQUE allows only one on each host.',
+        '新版本运行之前，旧版本一直留在队列里，所以 Marathon 又拒绝了几份邀约。接下来是 /web，它有 3 个小实例。它的约束 hostname:UNIQUE 规定每台主机只能放一个。',
       ),
       question: prediction({
         text: both('How many instances of /web will run?', '/web 会有几个实例运行？'),

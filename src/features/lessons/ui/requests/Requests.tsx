@@ -5,6 +5,7 @@ import { type ReactNode, useMemo, useState } from 'react'
 import { Button } from '#ui/widgets/Button.tsx'
 import { CopyButton } from '#ui/widgets/CopyButton.tsx'
 import { useBranch, useWords } from '#ui/widgets/context.ts'
+import { useScreenSize } from '#ui/widgets/media.ts'
 import { useWorkerAnswer } from '#ui/widgets/useWorkerAnswer.ts'
 import { commandOf } from './curl.ts'
 import styles from './requests.module.css'
@@ -22,6 +23,7 @@ export function Requests({ requests, atMs, formatText }: RequestsProps): ReactNo
   const document = useBranch((branch) => branch.document)
   const text = useMemo(() => JSON.stringify(document), [document])
   const replies = useWorkerAnswer(atMs === undefined ? null : { kind: 'replies', text, at: atMs, requests })
+  const isNarrow = useScreenSize() !== 'desktop'
   const isChoice = requests.length > 1
   const [chosen, setChosen] = useState(isChoice ? -1 : 0)
   const request = requests[chosen]
@@ -40,6 +42,7 @@ export function Requests({ requests, atMs, formatText }: RequestsProps): ReactNo
       {request ? (
         <Terminal
           request={request}
+          isNarrow={isNarrow}
           reply={replies.state === 'answered' ? replies.answer[chosen] : undefined}
           fallback={replies.state === 'failed' ? t('failed', { why: replies.why }) : t('waiting')}
           button={

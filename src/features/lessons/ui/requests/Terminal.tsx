@@ -6,9 +6,13 @@ import { Command } from './Command.tsx'
 import { jsonLines } from './jsonLines.ts'
 import styles from './requests.module.css'
 
+const COLUMNS = 68
+const NARROW_COLUMNS = 44
+
 interface TerminalProps {
   readonly request: LessonRequest
   readonly reply: LessonReply | undefined
+  readonly isNarrow?: boolean
   /** Stands in for a reply that is not known. */
   readonly fallback?: string
   /** Stands beside the command. */
@@ -29,7 +33,7 @@ function JsonLine({ line }: { readonly line: string }): ReactNode {
   )
 }
 
-export function Terminal({ request, reply, fallback, button }: TerminalProps): ReactNode {
+export function Terminal({ request, reply, isNarrow, fallback, button }: TerminalProps): ReactNode {
   const { t } = useWords('requests')
   const status = reply && t(reply.isExcerpt ? 'status.excerpt' : 'status', { status: String(reply.status) })
   return (
@@ -42,7 +46,7 @@ export function Terminal({ request, reply, fallback, button }: TerminalProps): R
         {status ?? fallback}
       </p>
       <pre>
-        {jsonLines(reply?.json).map((line, n) => (
+        {jsonLines(reply?.json, isNarrow ? NARROW_COLUMNS : COLUMNS).map((line, n) => (
           <JsonLine key={n} line={line} />
         ))}
       </pre>

@@ -32,7 +32,7 @@ it('prints any reply as JSON with the same value', async () => {
   await fc.assert(
     fc.property(fc.json({ stringUnit: 'binary' }), (json) => {
       const value = JSON.parse(json)
-      expect(JSON.stringify(JSON.parse(jsonLines(value).join('\n')))).toBe(JSON.stringify(value))
+      expect(JSON.stringify(JSON.parse(jsonLines(value, 20).join('\n')))).toBe(JSON.stringify(value))
     }),
     { seed: 1, numRuns: 300 },
   )
