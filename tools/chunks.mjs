@@ -86,7 +86,7 @@ export const CHUNKS = [
   chunk('diagramView', neededBy(DIAGRAM)),
   chunk('flow', neededBy(FLOW), neededBy(READER_FLOW)),
   chunk('flowView', neededBy(FLOW)),
-  chunk('reader', neededBy(READER, READER_DIAGRAM, READER_FLOW), (id) => /\/reader\/(?!\w+Page\.tsx)/.test(id)),
+  chunk('reader', neededBy(READER, READER_DIAGRAM, READER_FLOW), (id) => /\/ui\/reader\/(?!\w+Page\.tsx)/.test(id)),
 ].map((group, place, all) => ({ ...group, priority: all.length - place }))
 
 /** The texts of each language are named after its code: `en` and `en-lazy`. */

@@ -33,7 +33,7 @@ export class Reader {
   }
 
   get answer(): Locator {
-    return this.page.locator('[data-reader] [data-caption]')
+    return this.page.locator('[data-reader] section[data-caption]')
   }
 
   get headline(): Locator {

@@ -3,20 +3,18 @@ import { SIDES } from '#views/compare/chapters.ts'
 import type { ReactNode } from 'react'
 import { Compare, type ComparisonParts } from '../panels/explain/compare/Compare.tsx'
 import { useSession } from '../widgets/context.ts'
-import { ReplayBar, ReplayedHeadline, useIsReplaying, WatchButton } from './Controls.tsx'
+import { ReplayBar, useIsReplaying, WatchButton } from './Controls.tsx'
 import styles from './reader.module.css'
-import { Heading, Pending, Sections, useTitle } from './Sections.tsx'
+import { Heading, Pending, Sections } from './Sections.tsx'
 import { WholeDiagram } from './WholeDiagram.tsx'
 
 function Layout({ headline, summary, runs }: ComparisonParts): ReactNode {
-  const title = useTitle()
   const ordinal = useSession(({ cursor }) => cursor.ordinal)
   const mode = useIsReplaying() ? 'replay' : 'rest'
   const answer = (
     <>
-      <ReplayedHeadline headline={headline} title={title} />
       <Heading headline={headline} />
-      {summary}
+      {mode === 'rest' ? <div className={styles.summary}>{summary}</div> : null}
     </>
   )
   const figure = (

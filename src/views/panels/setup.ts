@@ -49,7 +49,8 @@ function demandText(words: Words, count: number, { scalars, constraints }: Deman
 
 /** The definition at the moment, or the first one of a workload that comes later. */
 function appLines(words: Words, moment: TraceMoment, { framework, id, counts }: Workload): readonly SetupLine[] {
-  const ordinal = Math.max(moment.ordinal, counts.find(({ wanted }) => wanted > 0)?.ordinal ?? 0)
+  const createdMs = counts.find(({ wanted }) => wanted > 0)?.atMs ?? 0
+  const ordinal = Math.max(moment.ordinal, moment.trace.ordinalAt(createdMs))
   const point = appPointOf({ ...moment, ordinal }, { framework, app: id })
   if (!point?.app) return []
   const text = demandText(words, point.wanted, demandOfApp(point.app, null))
