@@ -37,10 +37,10 @@ export function spreadRuleText(
   if (!rule) return null
   const texts = sentencesOf('arrows')
   const place = rule.field.replace(/^@/, '')
-  const variant = isHostField(rule.field) ? '.host' : ''
-  if (rule.limit === null) return say(texts[`misfit.spread${variant}`], { place })
-  if (rule.limit === 1) return say(texts[`misfit.onePer${variant}`], { place })
-  return say(texts[`misfit.maxPer${variant}`], { place, limit: rule.limit })
+  const variant = isHostField(rule.field) ? 'host' : 'field'
+  if (rule.limit === null) return say(texts[`misfit.spread.${variant}`], { place })
+  if (rule.limit === 1) return say(texts[`misfit.onePer.${variant}`], { place })
+  return say(texts[`misfit.maxPer.${variant}`], { place, limit: rule.limit })
 }
 
 /** `1 CPU short`, `blocked by disk:IS:ssd`; empty for a reason that has no short text. */
