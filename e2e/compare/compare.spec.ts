@@ -51,7 +51,7 @@ test.describe('comparing two branches', () => {
   }) => {
     const compare = await openComparison(mesoscope)
     await expect(compare.outcomes.getByRole('heading')).toHaveText(CONCLUSION)
-    await expect(compare.outcomes).not.toContainText(/agent-1 is down|one more action/)
+    await expect(compare.outcomes).not.toContainText(/agent-1 is down|From “Before”/)
     await expect(compare.outcomes.locator('[data-cause]').first()).toContainText('agent-1')
     await expect(compare.region.locator('[data-marked]')).toHaveCount(0)
     expect(await violations(page)).toEqual([])
