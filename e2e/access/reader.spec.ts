@@ -11,7 +11,7 @@ test('by keyboard alone, a reader steps, replays, tries a suggestion, returns an
   const keyboard = new Keyboard(page)
   await reader.open(OUTAGE)
   await keyboard.use(reader.button('Step by step'))
-  await expect(reader.headline).toHaveText(/agent-1/)
+  await expect(reader.headline).toHaveText(/^The host is down/)
   await keyboard.keepsFocus()
   const first = await reader.headline.innerText()
   await keyboard.press('ArrowRight')

@@ -11,7 +11,7 @@ export const WORDS = makeWords('en', en)
 const TICK_MS = 50
 const MAX_WATCHED_MS = 300_000
 
-function answerInThisThread(question) {
+export function answerInThisThread(question) {
   return new Promise((resolve) => {
     const questions = new Questions(
       () => 0,

@@ -1,8 +1,9 @@
 // @vitest-environment happy-dom
 import { withIntro } from '#model/link/intro.ts'
 import { openLink } from '#store/links/openLink.ts'
+import { answerInThisThread } from '#store/playback/watching.fixture.ts'
 import { act, screen, waitFor, within } from '@testing-library/react'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { renderInApp } from '../render.fixture.tsx'
 import { MACHINES, OUTAGE, WAIT, WHAT_IF } from './links.fixture.ts'
 import { Reader } from './Reader.tsx'
@@ -12,6 +13,12 @@ const textOf = (selector: string): string => document.querySelector(selector)?.t
 
 async function read(link: string, words: object = WORDS) {
   const page = await renderInApp(<Reader />)
+  // Two trials give a conclusion. What if would go on to simulate every stop of its slider.
+  vi.spyOn(page.app.workers, 'askWorker')
+    .mockImplementationOnce(answerInThisThread)
+    .mockImplementationOnce(answerInThisThread)
+    .mockImplementation(() => new Promise(() => undefined))
+  onTestFinished(page.app.playback.start())
   await act(() => openLink(page.app.opener, withIntro(link, words), { restore: true }))
   const shows = (selector: string, text: string | RegExp) =>
     waitFor(() => {
@@ -34,11 +41,12 @@ describe('the reader’s page', { tags: 'long' }, () => {
     await user.click(document.querySelector('[data-fixes] li button') as HTMLElement)
     await shows('[data-experiment]', 'Your experiment')
     expect(document.querySelector('[data-shared-note]')).toBeNull()
-    const stop = app.playback.start()
-    act(work)
-    await user.click(screen.getByRole('button', { name: 'Skip to the result' }))
+    await waitFor(() => {
+      act(() => app.playback.skipToResult())
+      act(work)
+      expect(textOf('[data-mode=rest] h2')).toMatch('/billing is running')
+    })
     await shows('[data-experiment]', /3 of 3/)
-    stop()
     expect(document.querySelectorAll('[data-before-and-after] [data-hosts]')).toHaveLength(2)
 
     await user.click(screen.getByRole('button', { name: 'Back to what was shared' }))
