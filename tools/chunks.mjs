@@ -9,6 +9,8 @@ const LAB = /\/shell\/Shell\.tsx$/
 const READER = /\/reader\/Reader\.tsx$/
 const READER_DIAGRAM = /\/reader\/DiagramPage\.tsx$/
 const READER_FLOW = /\/reader\/FlowPage\.tsx$/
+/** All of the reader's page, with the parts that follow its figure. */
+const READER_PARTS = /\/ui\/reader\/\w+\.tsx$|\/(Changes|FairShares|Strips)\.tsx$|\/whatIf\/ui\/replays\.ts$/
 const DIAGRAM = /\/shell\/diagramView\.ts$/
 const FLOW = /\/shell\/flowView\.ts$/
 const PLAYER = /\/lessons\/LessonRunner\.tsx$/
@@ -80,8 +82,10 @@ export const CHUNKS = [
   chunk('diagramAndPlayer', neededBy(DIAGRAM), neededBy(PLAYER), neededByReader),
   // The reader's page has the lab's figures, but none of its forms, menus and timeline.
   chunk('diagram', neededBy(DIAGRAM), neededByReader),
-  chunk('flowAndLab', neededByEachLabView, neededBy(READER_FLOW)),
+  chunk('labAndReader', neededByEachLabView, neededBy(READER_PARTS)),
   chunk('lab', neededByEachLabView),
+  chunk('panelsAndPlayer', neededBy(DIAGRAM), neededBy(PLAYER), neededBy(READER_PARTS)),
+  chunk('panels', neededBy(DIAGRAM), neededBy(READER_PARTS)),
   chunk('labAndPlayer', neededBy(DIAGRAM), neededBy(PLAYER)),
   chunk('diagramView', neededBy(DIAGRAM)),
   chunk('flow', neededBy(FLOW), neededBy(READER_FLOW)),

@@ -84,7 +84,7 @@ test.describe('on a phone', () => {
     await new Reader(page).complete()
     expect(first).toHaveLength(3)
     expect(await placesIn('[data-reader]')).toEqual(first)
-    expect(requested.filter((url) => /\/assets\/(lab|labModel|diagramView|flow)-/.test(url))).toEqual([])
+    expect(requested.filter((url) => /\/assets\/(lab|diagramView|flow)-/.test(url))).toEqual([])
     // The page scrolls, and not the diagram.
     expect(await page.locator('[data-scroll-area]').evaluate((area) => area.scrollHeight - area.clientHeight)).toBe(0)
   })

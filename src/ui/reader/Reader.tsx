@@ -55,7 +55,7 @@ function TopBar({ hasReturn }: { readonly hasReturn: boolean }): ReactNode {
       </a>
       <span className="reader-tagline">{hasReturn ? <ReturnButton /> : t('tagline')}</span>
       <Button className={styles.openLab} data-open-lab onClick={() => void loadLab()}>
-        {t(isLoadingLab ? 'dialog.loading' : 'openLab')}
+        {isLoadingLab ? t('dialog.loading') : t('openLab')}
       </Button>
     </header>
   )
