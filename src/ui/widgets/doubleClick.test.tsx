@@ -8,6 +8,23 @@ const PAGE = `<div id="row"></div><button id="pause">Pause</button><button id="n
   <div role="dialog"><button id="scale"></button></div>
   <div role="menu"><div role="menuitem" id="submenu"></div><div role="menuitem" id="crash"></div></div>`
 
+/** Returns how many events of the second click reach its target. */
+function clickTwice(firstId, secondId, distancePx) {
+  const listen = vi.spyOn(document, 'addEventListener')
+  ignoreDoubleClicksBehindButtons()
+  document.body.innerHTML = PAGE
+  const [first, second] = [firstId, secondId].map((id) => document.getElementById(id))
+  const onClick = vi.fn()
+  for (const type of ['click', 'dblclick']) second.addEventListener(type, onClick)
+  fireEvent.mouseDown(first, { detail: 1, clientX: 100, clientY: 100 })
+  for (const fire of [fireEvent.mouseDown, fireEvent.click, fireEvent.dblClick])
+    fire(second, { detail: 2, clientX: 100 + distancePx, clientY: 100 })
+  for (const call of listen.mock.calls) document.removeEventListener(...call)
+  listen.mockRestore()
+  document.body.replaceChildren()
+  return onClick.mock.calls.length
+}
+
 it.each([
   ['row', 'row', true],
   ['scale', 'scale', true],
@@ -21,17 +38,9 @@ it.each([
   ['scale', 'pause', false],
   ['submenu', 'crash', false],
 ])('a double click that begins on "%s" reaches "%s": %s', (firstId, secondId, isReached) => {
-  const listen = vi.spyOn(document, 'addEventListener')
-  ignoreDoubleClicksBehindButtons()
-  document.body.innerHTML = PAGE
-  const [first, second] = [firstId, secondId].map((id) => document.getElementById(id))
-  const onClick = vi.fn()
-  for (const type of ['click', 'dblclick']) second.addEventListener(type, onClick)
-  fireEvent.mouseDown(first, { detail: 1 })
-  fireEvent.click(second, { detail: 2 })
-  fireEvent.dblClick(second, { detail: 2 })
-  for (const call of listen.mock.calls) document.removeEventListener(...call)
-  listen.mockRestore()
-  document.body.replaceChildren()
-  expect(onClick).toHaveBeenCalledTimes(isReached ? 2 : 0)
+  expect(clickTwice(firstId, secondId, 10)).toBe(isReached ? 2 : 0)
+})
+
+it.each(['pause', 'submit', 'row'])('a quick tap on "%s" at another place is a tap of its own', (secondId) => {
+  expect(clickTwice('next', secondId, 44)).toBe(2)
 })

@@ -1,4 +1,6 @@
 const OVERLAYS = '[role$=dialog], [role=menu]'
+/** A phone counts two quick taps as a double tap even if they are on neighbouring buttons. */
+const SAME_SPOT_PX = 30
 
 /** What a click has hit, as it was at that time. */
 function buttonOf({ target }: MouseEvent) {
@@ -24,10 +26,15 @@ function mayRepeat(first: Hit, second: Hit): boolean {
  */
 export function ignoreDoubleClicksBehindButtons(): void {
   let first: Hit = null
+  let firstPress: MouseEvent | undefined
   const onMouseEvent = (event: MouseEvent): void => {
-    const clickCount = event.detail
-    if (clickCount === 1 && event.type === 'mousedown') first = buttonOf(event)
-    if (clickCount < 2 || mayRepeat(first, buttonOf(event))) return
+    const { detail: clickCount, clientX, clientY } = event
+    const distancePx = firstPress ? Math.hypot(clientX - firstPress.clientX, clientY - firstPress.clientY) : 0
+    if (event.type === 'mousedown' && (clickCount === 1 || distancePx > SAME_SPOT_PX)) {
+      first = buttonOf(event)
+      firstPress = event
+    }
+    if (clickCount < 2 || clickCount === firstPress?.detail || mayRepeat(first, buttonOf(event))) return
     event.preventDefault()
     event.stopPropagation()
   }
