@@ -49,6 +49,12 @@ function run(document, ...actions) {
   return result
 }
 
+it('says that a dumped cluster does not get the dependencies of its groups', () => {
+  const shop = { id: '/shop', dependencies: ['/db'], apps: [{ id: 'ui', cmd: 'serve' }] }
+  const { notes } = importDocuments(STATE, { id: '/', groups: [shop, { id: '/db', dependencies: [], apps: [] }] })
+  expect(notes.all()).toContainEqual({ key: 'groupDependencies', params: { count: 1, names: '/shop' } })
+})
+
 describe('the pods of a dumped cluster', () => {
   it.each([
     ['/v2/pods', [POD]],

@@ -20,7 +20,16 @@ import { Notes } from './note.ts'
 import { offeredAgents } from './offeredAgents.ts'
 import { processesIn, withProcesses } from './processes.ts'
 import type { RecognisedFile } from './recognise.ts'
-import { type Submit, appsOfSubmit, lastVersions, podsOf, submitOf, submitsOf, withSubmits } from './submits.ts'
+import {
+  type Submit,
+  appsOfSubmit,
+  lastVersions,
+  noteGroupDependencies,
+  podsOf,
+  submitOf,
+  submitsOf,
+  withSubmits,
+} from './submits.ts'
 import { responsesOfKind, clusterIn, listsFrameworks, rolesIn, withMarathon } from './masterResponses.ts'
 
 const idOf = (app: JsonDocument): string => canonicalPath(textAt(app, 'id'))
@@ -87,6 +96,7 @@ function submitToNewCluster(files: readonly RecognisedFile[], waiting: SavedApps
 /** The apps and pods of one file, which run or wait in the cluster. */
 function savedApps(file: RecognisedFile, notes: Notes): SavedApps {
   const apps = new Map<string, JsonDocument>()
+  if (file.found.kind === 'group') noteGroupDependencies(file.found.group, notes)
   for (const app of submitsOf([file], notes).flatMap(appsOfSubmit)) {
     const id = idOf(app)
     if (apps.has(id) && !sameJson(apps.get(id), app)) notes.add('appRepeated', id)

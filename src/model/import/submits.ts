@@ -1,10 +1,11 @@
 /** Turns imported apps, groups and pods into submits: the requests that post them to a scenario's Marathon. */
+import { asList } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { isPodDocument, podRequest } from '../marathon/podDocument.ts'
 import type { Action, JsonDocument, ScenarioDocument } from '../scenario/document.ts'
 import { appsInGroup, withoutStatusFields, podsInGroup } from './apps.ts'
 import { objectsAt, textAt } from './dump/values.ts'
-import { contradictsSavedGroup } from './members.ts'
+import { contradictsSavedGroup, listGroupDefinitions } from './members.ts'
 import type { Notes } from './note.ts'
 import type { Recognised, RecognisedFile } from './recognise.ts'
 
@@ -27,6 +28,12 @@ export type Submit =
 export function appsOfSubmit(submit: Submit): readonly JsonDocument[] {
   if (submit.do === 'request') return [submit.body]
   return submit.do === 'submitApp' ? [submit.app] : appsInGroup(submit.group)
+}
+
+/** For a group whose apps are imported one by one, which leaves out the dependencies of the group and its subgroups. */
+export function noteGroupDependencies(group: JsonDocument, notes: Notes): void {
+  for (const { kind, id, document } of listGroupDefinitions(group, ''))
+    if (kind === 'group' && asList(document['dependencies']).length > 0) notes.add('groupDependencies', id)
 }
 
 /** The pods of a group, or of a file of pods. Such a file has the kind `foreign`. */

@@ -55,7 +55,8 @@ export default {
   'note.invalidFlags': 'These settings in /v2/info are invalid, and were not used: {names}',
   'note.infoUnmatched': 'A /v2/info that matches no imported Marathon was not used: {names}',
   'note.unusedFlags': 'These settings in /v2/info have no key in a scenario, and were not used: {names}',
-  'note.groupDependencies': 'The apps were sent one by one, so the dependencies of these groups had no effect: {names}',
+  'note.groupDependencies':
+    'The apps were imported one by one, so the dependencies of these groups had no effect: {names}',
   'note.keysKept': 'Marathon keeps the settings that an update omits. To remove them, edit the app: {names}',
   'note.attributeRepeated':
     'Marathon compares only the first value of a repeated attribute, so the others were left out: {names}',

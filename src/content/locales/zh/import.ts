@@ -38,7 +38,7 @@ export default {
   'note.invalidFlags': '/v2/info 中的这些设置无效，未被采用：{names}',
   'note.infoUnmatched': '/v2/info 与导入的任何 Marathon 都不匹配，未被采用：{names}',
   'note.unusedFlags': '/v2/info 中的这些设置在场景中没有对应的键，未被采用：{names}',
-  'note.groupDependencies': '各应用是逐个发送的，因此这些应用组的依赖未起作用：{names}',
+  'note.groupDependencies': '各应用是逐个导入的，因此这些应用组的依赖未起作用：{names}',
   'note.keysKept': 'Marathon 会保留更新中省略的设置。如需删除，请编辑应用：{names}',
   'note.attributeRepeated': '对于重复的属性，Marathon 只比较第一个值，因此其余的值已被略去：{names}',
   'note.marathonGuessed': '这些应用没有任务，所属的 Marathon 是推测的：{names}',

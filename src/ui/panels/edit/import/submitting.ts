@@ -3,14 +3,18 @@
  * those that Marathon would accept and those that it would refuse; `submitAll` then adds the accepted ones to the run.
  * A file's `found` is its parsed content, and `framework` is the id of the Marathon.
  */
-import { asList } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
 import { decideForce } from '#narration/cluster/force.ts'
 import { appsInGroup } from '#model/import/apps.ts'
 import type { ReadFile } from '#model/import/files.ts'
-import { lastVersions, submitsOf, type Submit, withCapacityForDeployments } from '#model/import/submits.ts'
+import {
+  lastVersions,
+  noteGroupDependencies,
+  submitsOf,
+  type Submit,
+  withCapacityForDeployments,
+} from '#model/import/submits.ts'
 import { processNameOf } from '#model/bcs/keyCase.ts'
-import { listGroupDefinitions } from '#model/import/members.ts'
 import { Notes } from '#model/import/note.ts'
 import { processesIn } from '#model/import/processes.ts'
 import { validateAppsText, withWrittenValues } from '#model/import/validateApps.ts'
@@ -194,8 +198,7 @@ function groupOutcomes(
   const apps = appsInGroup(group)
   if (notCreatable.length === 0 && !hasMembers(group, cluster))
     return [{ ids: apps.map(idOf), request: { do: 'submitGroup', group }, isUpdate: false }]
-  for (const { kind, id, document } of listGroupDefinitions(group, ''))
-    if (kind === 'group' && asList(document['dependencies']).length > 0) notes.add('groupDependencies', id)
+  noteGroupDependencies(group, notes)
   const refused: RefusedApp[] = []
   for (const verdict of notCreatable) {
     const id = canonicalPath(verdict.id)
