@@ -73,16 +73,22 @@ for (const lang of ['en', 'zh'] as const) {
   })
 }
 
-test('the closing page has the short link as its QR code, Home returns to part 1, and B blanks the screen', async ({
+test('the closing page has the short link as its QR code, Home returns to part 1, B blanks the screen, and → opens the next lesson', async ({
   mesoscope,
   page,
 }) => {
   const lesson = new LessonPage(mesoscope, DRAINING)
   await present(mesoscope, lesson)
-  await expect(async () => {
+  const reachEnding = async (): Promise<void> => {
+    await page.keyboard.press('End')
+    await expect(lesson.headline(DRAINING.parts.length - 1)).toBeVisible()
+    await expect(page.locator('[data-subject]').first()).toBeVisible()
     await page.keyboard.press('PageDown')
-    await expect(lesson.ending).toBeVisible({ timeout: 300 })
-  }).toPass({ intervals: [0] })
+    await expect(lesson.region.locator('[data-question=played]')).toContainText('The answer is')
+    await page.keyboard.press('PageDown')
+    await expect(lesson.ending).toBeVisible()
+  }
+  await reachEnding()
   await bar(mesoscope).getByRole('button', { name: TEXTS.en.presentation.qrCode }).click()
   await expect(page.locator('[data-qr-window]')).toContainText('?lesson=draining')
   await page
@@ -99,6 +105,10 @@ test('the closing page has the short link as its QR code, Home returns to part 1
   await page.keyboard.press('PageDown')
   await expect(blank).toHaveCount(0)
   await expect(lesson.headline(0)).toBeVisible()
+
+  await reachEnding()
+  await page.keyboard.press('ArrowRight')
+  await expect(lesson.region.getByRole('heading', { name: 'Three tickets' })).toBeVisible()
 })
 
 test('End reaches the last part of a lesson with tasks, and Space in the notes window plays', async ({
