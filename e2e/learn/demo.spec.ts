@@ -108,10 +108,11 @@ test.describe('with reduced motion', () => {
     await page.keyboard.press('PageUp')
     await expect(shown.headline(3)).toBeVisible()
 
-    // Between exercises, only a component's own menu acts on the cluster.
+    // Between exercises, the cluster has no buttons, but its shortcuts work.
     await page.keyboard.press('v')
     await expect(page.getByRole('button', { name: 'Break it' })).toHaveCount(0)
-    await page.locator('[data-head=master]').click({ button: 'right' })
+    await page.keyboard.press('x')
+    await page.getByRole('menuitem', { name: mesoscope.word('act.crash'), exact: true }).click()
     await mesoscope.menuItem('Crash the master').click()
     await page.keyboard.press('v')
     await expect(page.locator('[data-flow]')).toBeVisible()

@@ -108,7 +108,7 @@ test('the closing page has the short link as its QR code, Home returns to part 1
 
   await reachEnding()
   await page.keyboard.press('ArrowRight')
-  await expect(lesson.region.getByRole('heading', { name: 'Three tickets' })).toBeVisible()
+  await expect(lesson.region.getByRole('heading', { name: 'Three tickets', exact: true })).toBeVisible()
 })
 
 test('End reaches the last part of a lesson with tasks, and Space in the notes window plays', async ({
