@@ -71,6 +71,14 @@ it.each([
   expect(JSON.stringify(shownReply(ON_CALL, at, ON_CALL.parts[part - 1].requests[n]).json)).toMatch(expected)
 })
 
+it('shows /report with the version that the reply to its fix named', async () => {
+  const [asked, fixed] = ON_CALL.parts.slice(5)
+  const [{ request, delayMs }] = asked.question.answers
+  const change = shownReply(ON_CALL, (await stopOf(ON_CALL, 6)).at + delayMs, request)
+  const read = shownReply(ON_CALL, (await stopOf(ON_CALL, 7)).at, fixed.requests[0])
+  expect(read.json.app.version).toBe(change.json.version)
+})
+
 it.each([
   [4, 0, sent('409'), '/proxy', 0],
   [4, 1, sent('app_terminated_event'), '/proxy', 0],
@@ -95,7 +103,8 @@ it.each([
   [1, 6, '/report', 'Memory limit exceeded'],
   [2, 8, '/api', 'health check failed'],
   [3, 10, '/mailer', 'TASK_UNREACHABLE'],
-  [4, 4, '/proxy', '"affectedApps":["/proxy"]'],
+  [4, 6, '/report', 'deploymentId'],
+  [5, 4, '/proxy', '"affectedApps":["/proxy"]'],
 ])('entry %i of the runbook finds the cause in part %i', async (entry, part, app, cause) => {
   const { request } = ON_CALL.runbook[entry]
   const { at } = await stopOf(ON_CALL, part)

@@ -120,10 +120,19 @@ export const ON_CALL = lesson({
       subject: YOU,
       title: both('You are on call', '今天你值班'),
       text: both(
-        'A real cluster has no picture like this one. You have curl, and Marathon’s address in $MARATHON. Start with this request: an app is in trouble if tasksRunning stays below instances.',
-        '真实的集群没有这样的图。你只有 curl，以及保存在 $MARATHON 中的 Marathon 地址。先发这个请求：如果 tasksRunning 一直小于 instances，应用就有问题。',
+        'A real cluster has no picture like this one. You have curl, and Marathon’s address in $MARATHON. An app is stuck if tasksRunning stays below instances, or its deployment never ends.',
+        '真实的集群没有这样的图。你只有 curl，以及保存在 $MARATHON 中的 Marathon 地址。如果 tasksRunning 一直小于 instances，或者部署一直完成不了，应用就是卡住了。',
       ),
-      requests: [{ path: '/v2/apps', fields: ['apps.id', 'apps.instances', 'apps.tasksRunning'] }],
+      requests: [
+        {
+          path: '/v2/apps',
+          fields: ['apps.id', 'apps.instances', 'apps.tasksRunning', 'apps.deployments'],
+          text: both(
+            'Real replies are much longer. Search them for the fields shown here.',
+            '真实的响应要长得多，请在其中搜索这里显示的字段。',
+          ),
+        },
+      ],
       button: both('Open ticket 1', '打开工单 1'),
       notes: both(
         'Every reply comes from the simulated Marathon. Real replies are much longer: pipe them through jq, or search for the field’s name.',
@@ -174,7 +183,15 @@ export const ON_CALL = lesson({
         'Read the first reason of the host that should fit. public-1 is reserved for the role slave_public, but /proxy accepts only unreserved resources (“*”), so it finds no CPUs or memory there.',
         '找到本该放得下的主机，读它的第一个原因。public-1 预留给了角色 slave_public，而 /proxy 只接受未预留的资源（“*”），所以它在那里找不到 CPU 和内存。',
       ),
-      requests: [DECLINE_REASONS],
+      requests: [
+        {
+          ...DECLINE_REASONS,
+          text: both(
+            'In the full reply, scroll past the summary: it names every possible reason.',
+            '读完整的响应时请跳过汇总：它列出了所有可能的原因。',
+          ),
+        },
+      ],
       button: both('Let /proxy accept that role', '让 /proxy 接受这个角色'),
       notes: both(
         'DC/OS reserves the hosts that face the internet in this way. Other common reasons are UnfulfilledConstraint and InsufficientPorts. If the list stays empty, Marathon is getting no offers.',
@@ -235,7 +252,15 @@ export const ON_CALL = lesson({
         '/proxy is running. But both ways out have a risk. force=true abandons the deployment halfway, for all its affectedApps. A rollback undoes all of it, and deletes the apps that it created.',
         '/proxy 已经运行。但两种办法都有风险：force=true 会中途放弃部署，波及它的所有 affectedApps；回滚会撤销整个部署，并删除它创建的应用。',
       ),
-      requests: [{ ...GET_DEPLOYMENTS, text: both('No deployment is left.', '已经没有进行中的部署了。') }],
+      requests: [
+        {
+          ...GET_DEPLOYMENTS,
+          text: both(
+            'None is left now. Next time, read affectedApps here before you force.',
+            '现在已经没有部署了。下次强制之前，先在这里查看 affectedApps。',
+          ),
+        },
+      ],
       button: both('Open ticket 2', '打开工单 2'),
       notes: both(
         'After a bad upgrade, a rollback is the safe choice if you do not know the cause yet: the old version is known to work.',
@@ -277,6 +302,7 @@ export const ON_CALL = lesson({
           {
             text: both('Raise the app’s mem to 1024', '把应用的 mem 提高到 1024'),
             ...rightFix(MORE_MEMORY.request, 30_000),
+            delayMs: 999, // Sent with the scenario's action, so that its reply names the version in the next part.
             explanation: both(
               'What an app asks for is also its limit. No deployment was in progress, so you needed no force.',
               '应用的申请量同时也是它的上限。当时没有进行中的部署，所以不需要 force。',
@@ -405,7 +431,15 @@ export const ON_CALL = lesson({
         'Marathon itself was killing /api. Failed checks counted after a grace period of only 5 seconds, so no task lived long enough to pass one. A deployment waits until its instances are healthy.',
         '终止 /api 的正是 Marathon。宽限期只有 5 秒，之后失败的检查就开始计数，所以没有一个任务能活到通过检查。部署会一直等到实例健康为止。',
       ),
-      requests: [getApp('/api', 'tasksRunning', 'tasksHealthy', 'deployments')],
+      requests: [
+        {
+          ...getApp('/api', 'tasksRunning', 'tasksHealthy', 'deployments'),
+          text: both(
+            'An app without a health check always has tasksHealthy 0.',
+            '没有健康检查的应用，tasksHealthy 始终是 0。',
+          ),
+        },
+      ],
       button: both('Open ticket 4', '打开工单 4'),
       notes: both(
         'The grace period ends at the first passed check, so a generous one does not slow a deployment down.',
@@ -485,11 +519,11 @@ export const ON_CALL = lesson({
   ],
   runbook: [
     {
-      symptom: both('The app never starts', '应用一直起不来'),
+      symptom: both('Some or all instances never start', '部分或全部实例一直起不来'),
       request: getQueue('app.id', 'lastUnusedOffers.reason'),
       fix: both(
-        'Find a host that should fit, and change what its first reason names: a role, a constraint, CPUs, memory or a port. If the list stays empty, the cluster is full, or another framework is holding the offers.',
-        '找到本该放得下的主机，修改它的第一个原因所指的内容：角色、约束、CPU、内存或端口。如果列表一直为空，说明集群已满，或者别的框架占着邀约。',
+        'Read the first reason of a host that should fit. UnfulfilledRole: check acceptedResourceRoles. UnfulfilledConstraint: constraints. InsufficientPorts: requirePorts and hostPort. Otherwise: cpus, mem or disk. The master’s /slaves lists each host’s attributes and resources. If lastUnusedOffers stays empty, the cluster is full, or another framework is holding the offers.',
+        '找到本该放得下的主机，读它的第一个原因。UnfulfilledRole：检查 acceptedResourceRoles。UnfulfilledConstraint：检查 constraints。InsufficientPorts：检查 requirePorts 和 hostPort。其他：检查 cpus、mem 或 disk。管理节点的 /slaves 列出了每台主机的属性和资源。如果 lastUnusedOffers 一直为空，说明集群已满，或者别的框架占着邀约。',
       ),
     },
     {
@@ -501,7 +535,7 @@ export const ON_CALL = lesson({
       ),
     },
     {
-      symptom: both('It is running, but its deployment never ends', '应用在运行，部署却一直完成不了'),
+      symptom: both('All instances run, but the deployment never ends', '所有实例都在运行，部署却一直完成不了'),
       request: getApp('/my-app', 'tasksHealthy', 'healthChecks', 'readinessChecks', 'lastTaskFailure.message'),
       fix: both(
         'A health or readiness check has not passed, even if no failure is listed. Correct its port or path, or raise gracePeriodSeconds for a slow start.',
@@ -512,8 +546,16 @@ export const ON_CALL = lesson({
       symptom: both('It has a task, but that is not running', '有任务，却没有在运行'),
       request: getApp('/my-app', 'tasks.state', 'tasks.host'),
       fix: both(
-        'TASK_STAGING: read the agent’s log on that host for a slow or failing download. TASK_UNREACHABLE: check the host. Wait if it is alive; mark the agent as gone if it is dead.',
-        'TASK_STAGING：查看该主机上代理节点的日志，看下载是否缓慢或失败。TASK_UNREACHABLE：检查主机。还活着就等待；确已宕机就把代理节点标记为永久下线。',
+        'TASK_STAGING: read the agent’s log on that host for a slow or failing download. TASK_UNREACHABLE: check the host. If it is dead, send MARK_AGENT_GONE to the master. If it is alive, wait, but Marathon starts a second copy after inactiveAfterSeconds.',
+        'TASK_STAGING：查看该主机上代理节点的日志，看下载是否缓慢或失败。TASK_UNREACHABLE：检查主机。确已宕机，就向管理节点发送 MARK_AGENT_GONE；还活着就等待，但过了 inactiveAfterSeconds，Marathon 会再启动一份。',
+      ),
+    },
+    {
+      symptom: both('You know what to change', '已经知道该改什么'),
+      request: update('/my-app', { mem: 1024 }).request,
+      fix: both(
+        'Send only the fields that change. A list, such as constraints or healthChecks, is replaced as a whole. Then check that the deployment ends.',
+        '只发送要修改的字段。constraints、healthChecks 这样的列表会被整个替换。然后确认部署已经完成。',
       ),
     },
     {
