@@ -30,7 +30,8 @@ for (const lang of ['en', 'zh'] as const)
         }
         await shown.mainButton.click()
       }
-      await expect(shown.ending.locator('[data-runbook]')).toBeInViewport()
+      await expect(shown.ending.locator('[data-course-result]')).toBeInViewport()
+      await expect(shown.ending.locator('[data-runbook]')).toBeVisible()
       check.expectNothingBroken()
     })
   })

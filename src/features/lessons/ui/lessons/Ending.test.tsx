@@ -124,6 +124,14 @@ it('has no placeholder in a question of the course, whose result is copied witho
   expect(texts.flatMap((text) => Object.values(text ?? {})).filter((text) => text.includes('{'))).toEqual([])
 })
 
+it('puts the result above a runbook, which is long', async () => {
+  await showEnding(ON_CALL)
+  await screen.findByRole('button', { name: 'Copy the runbook' })
+  await screen.findByRole('button', { name: 'Copy my result' })
+  const buttons = screen.getAllByRole('button', { name: /^Copy/ })
+  expect(buttons.map(({ textContent }) => textContent)).toEqual(['Copy my result', 'Copy the runbook'])
+})
+
 it('announces no takeaways in a lesson without any', async () => {
   await showEnding(OWN)
   expect((await screen.findByRole('heading', { level: 3 })).textContent).toBe('End of the lesson')
