@@ -23,6 +23,7 @@ export const ENGLISH_ERRORS = {
   'error.noSuchPart': 'the lesson has no part {part}',
   'error.badJudgedAt': 'judgedAt needs "predicts": true, and the number of a later part',
   'error.badRequestPath': 'expected a path below /v2/, other than /v2/events; parameters belong in "query"',
+  'error.badReplyField': 'expected names joined by dots, without list indexes, such as "app.tasks.state"',
   'error.bodyWithoutMethod': 'a request with a body needs a "method" other than GET',
   'error.taskAndGoal': 'a part has either a task or a goal',
   'error.unknownBuiltIn': 'there is no built-in scenario "{id}"',

@@ -90,6 +90,11 @@ describe('parseLesson', () => {
       'badRequestPath',
       { ...BASE, parts: [{ requests: [{ path }] }] },
     ]),
+    ...['app.tasks.0.state', 'app.tasks[].state', '.app.id', 'app.tasks.*.state'].map((field) => [
+      '/parts/0/requests/0/fields/0',
+      'badReplyField',
+      { ...BASE, parts: [{ requests: [{ path: '/v2/apps/web', fields: [field] }] }] },
+    ]),
     [
       '/runbook/0/request/body',
       'bodyWithoutMethod',

@@ -19,6 +19,7 @@ export default {
   'error.noSuchPart': '本课没有第 {part} 部分',
   'error.badJudgedAt': 'judgedAt 需要 "predicts": true，并且必须是后面某一部分的序号',
   'error.badRequestPath': '应为 /v2/ 下除 /v2/events 以外的路径；参数应写在 "query" 中',
+  'error.badReplyField': '应为用点连接的字段名，不带列表下标，例如 "app.tasks.state"',
   'error.bodyWithoutMethod': '带有 body 的请求需要 GET 以外的 "method"',
   'error.taskAndGoal': '同一部分不能既有 task 又有 goal',
   'error.unknownBuiltIn': '没有名为 "{id}" 的内置场景',

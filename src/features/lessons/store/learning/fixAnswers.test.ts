@@ -36,3 +36,19 @@ it('runs a wrong fix without the right one, and does not play the right one twic
   await until(() => app.panels.getState().part === REFUSED_FIX + 1 && !app.panels.getState().isSeekingPart)
   expect(app.store.getState()).toMatchObject({ playing: false, cursor: { at: 35_000 } })
 })
+
+it('leaves out the later actions for an answer that has no actions or moment', async () => {
+  const { app, work } = nearApp()
+  const question = { text: 'Now?', answers: [{ text: 'Do nothing', skipsLaterActions: true }] }
+  void beginLesson(app, { ...ON_CALL, id: undefined, parts: [{ moment: { atMs: 4000 }, question }] })
+  await vi.waitFor(
+    () => {
+      work()
+      expect(app.store.getState().cursor.at).toBe(4000)
+    },
+    { timeout: 60_000 },
+  )
+  await chooseAnswer(app, 0)
+  app.intents.setPlaying(false)
+  expect(currentBranch(app.store.getState()).document.actions).toMatchObject([{ atMs: 3000 }])
+})

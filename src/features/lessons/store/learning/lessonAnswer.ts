@@ -57,7 +57,7 @@ async function showAnswer(app: App, index: number): Promise<void> {
   const question = lesson?.parts[part]?.question
   const answer = question?.answers?.[index]
   undoAnswer(app) // The learner may have tried another answer before.
-  const isTextOnly = !answer?.actions && !answer?.moment
+  const isTextOnly = !answer?.actions && !answer?.moment && !answer?.skipsLaterActions
   if (!lesson || !question || !answer || isTextOnly)
     return panels.setState({ answer: { index, from: null, stop: null } })
 

@@ -1,10 +1,11 @@
 // @vitest-environment happy-dom
-import { screen } from '@testing-library/react'
+import { act, screen } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import { runToCompletion } from '#base/steps.ts'
 import { repliesAt } from '#features/lessons/worker/replies.ts'
 import { ON_CALL } from '#features/lessons/content/lessons/on-call.ts'
 import { renderInApp } from '#ui/render.fixture.tsx'
+import { PartContent } from '../lessons/PartContent.tsx'
 import { Requests } from './Requests.tsx'
 import { Runbook } from './Runbook.tsx'
 
@@ -45,4 +46,27 @@ it('marks a command as private if sharing would redact it', async () => {
   await renderInApp(<Runbook entries={entries} formatText={formatText} />)
   const commands = await screen.findAllByText(/^curl/)
   expect(commands.map(({ dataset }) => dataset.private)).toEqual([undefined, 'true'])
+})
+
+it('marks a button as private if it shows a path that sharing would redact', async () => {
+  const requests = [
+    { path: '/v2/queue' },
+    { path: '/v2/hooks/lavender' },
+    { label: 'Hook', path: '/v2/hooks/lavender' },
+  ]
+  await renderInApp(<Requests requests={requests} atMs={undefined} formatText={formatText} />)
+  const buttons = await screen.findAllByRole('button')
+  expect(buttons.map(({ dataset }) => dataset.private)).toEqual([undefined, 'true', undefined])
+})
+
+it('sends an answer’s request when its actions run, which is after the part’s task', async () => {
+  const answers = [{ text: 'Look', request: { path: '/v2/apps' }, delayMs: 500, moment: { afterMs: 1000 } }]
+  const lesson = { ...ON_CALL, parts: [{ question: { text: 'Now?', answers } }] }
+  const progress = { part: 0, partPositions: [{ stop: { at: 1000, ordinal: -1 } }], task: 'done' }
+  const { app } = await renderInApp(<PartContent lesson={lesson} progress={progress} />)
+  const knownReply = vi.spyOn(app.workers, 'knownReply').mockReturnValue({ ok: true, answer: [{ status: 200 }] })
+  const from = { branch: app.store.getState().current, cursor: { at: 9000, ordinal: -1 } }
+  act(() => app.panels.setState({ answer: { index: 0, from, stop: null } }))
+  await screen.findByText('HTTP 200')
+  expect(knownReply.mock.lastCall[0].at).toBe(9500)
 })

@@ -1,6 +1,7 @@
 /** The requests of a part or an answer. Among several, the learner chooses which to send. */
 import type { LessonTextFormatter } from '#features/lessons/views/placeholders.ts'
 import type { LessonRequest } from '#model/lesson/document.ts'
+import { isChangedBySharing } from '#store/links/lessonRequests.ts'
 import { type ReactNode, useMemo, useState } from 'react'
 import { Button } from '#ui/widgets/Button.tsx'
 import { CopyButton } from '#ui/widgets/CopyButton.tsx'
@@ -33,7 +34,12 @@ export function Requests({ requests, atMs, formatText }: RequestsProps): ReactNo
         <div className={styles.choices}>
           <span>{t('ask')}</span>
           {requests.map(({ label, path }, n) => (
-            <Button key={n} aria-pressed={n === chosen} onClick={() => setChosen(n)}>
+            <Button
+              key={n}
+              aria-pressed={n === chosen}
+              data-private={(!formatText(label) && isChangedBySharing({ path })) || undefined}
+              onClick={() => setChosen(n)}
+            >
               {formatText(label) || path}
             </Button>
           ))}
