@@ -52,7 +52,7 @@ test('over plain http, a run is copied under its title, and found by it after St
   })
   await expect(mesoscope.dialog.getByRole('link', { name: 'Preview the page' })).toHaveAttribute(
     'href',
-    new URL(link).hash,
+    `${new URL(link).hash}&preview=1`,
   )
   await page.keyboard.press('Escape')
   await expect(page).toHaveTitle(`${TITLE} · Mesoscope`)

@@ -113,7 +113,7 @@ async function currentLink(app: App, pageUrl: string) {
   const intro = introOf(session, openPanels)
   const title = intro.title ?? documentText(openPanels.lesson?.title, session.lang)
   const url = `${pageUrl}${fragment}`
-  return { url, title, intro, lifetime: session.lifetime, isRedacted: isRedacted(session, lesson) }
+  return { url, title, intro, session, isRedacted: isRedacted(session, lesson) }
 }
 
 async function copyLink(app: App): Promise<void> {
@@ -124,7 +124,7 @@ async function copyLink(app: App): Promise<void> {
   const [link, isCopied] = await Promise.all([pending, copyPending(pending, { isLink: true })])
   if (!link) return intents.notify({ key: 'notice.noRoom', params: {}, tone: 'warning' })
   if (!isCopied) return intents.notify({ key: 'notice.notCopied', params: {}, tone: 'warning' })
-  if (!link.lifetime.aborted) markShared(app.opener.writer, link.intro)
+  markShared(app.opener.writer, link.intro, link.session)
   // The notices say if secrets were left out of the link, and if its address is a local one.
   const key = link.isRedacted ? 'notice.copiedRedacted' : 'notice.copied'
   intents.notify({ key, params: {}, tone: 'info' })

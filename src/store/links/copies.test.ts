@@ -10,6 +10,7 @@ import { startAgain } from '../session/startAgain.ts'
 import { markShared, typeTitle } from '../session/title.ts'
 import { markImported } from '../session/branches.ts'
 import { compressInThisThread, openTab } from '../tab.fixture.ts'
+import { sharedLinkOf } from './sharedLink.ts'
 import { linkOf } from './writeLink.ts'
 
 const submit = (id, env = {}) => ({ do: 'submitApp', framework: 'marathon', app: { id, cmd: 'sleep 999', env } })
@@ -57,6 +58,28 @@ it('continues the own run after its link was opened, and the copy only once it i
   expect(later.text()).toContain('swordfish')
   await copy.act(submit('/web'))
   expect((await copy.titles())[0]).toBe('Playground: /db, /web (redacted copy)')
+})
+
+it('stores the preview of a redacted run only once it is changed', async () => {
+  const storage = memoryStorage()
+  const link = await sharedLinkOf((await ownRun(storage)).session(), { lesson: null })
+  const preview = await tabAt(`${link}&preview=1`, storage)
+  expect(preview.session()).toMatchObject({ arrival: { isReading: true }, notices: [] })
+  expect(preview.text()).not.toContain('swordfish')
+  expect(await preview.titles()).toEqual(['Playground: /db'])
+  await preview.act(submit('/web'))
+  expect(await preview.titles()).toHaveLength(2)
+})
+
+it('keeps a title that was typed while a web page was being saved, and gives none to the next run', async () => {
+  const { app, session } = await ownRun(memoryStorage())
+  const shared = session()
+  typeTitle(app.opener.writer, 'Tuesday')
+  markShared(app.opener.writer, { title: 'The proposal' }, shared)
+  expect(session().title.text).toBe('Tuesday')
+  startAgain(app)
+  markShared(app.opener.writer, { title: 'The proposal' }, shared)
+  expect(session().title).toBeNull()
 })
 
 it('marks a received run until the user changes it', async () => {

@@ -1,3 +1,4 @@
+import { BCS_LAUNCH } from '#content/scenarios/bcs.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { LESSONS } from '#features/lessons/content/lessons/index.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
@@ -72,8 +73,11 @@ it('knows the patterns of the built-in lessons', async () => {
   for (const { id, load } of LESSONS) expect(unknownPatternsOf(await load()), id).toEqual([])
 })
 
-it('knows the fields of all records of a launch', () => {
-  const { trace } = simulate(parseScenario({ ...FIRST_APP, untilMs: 15_000 }).value)
+it.each([
+  ['an app', FIRST_APP],
+  ['a BCS process', BCS_LAUNCH],
+])('knows the fields of all records of the launch of %s', (_, document) => {
+  const { trace } = simulate(parseScenario({ ...document, untilMs: 15_000 }).value)
   const records = Array.from({ length: trace.count }, (_, i) => recordAt(trace, i))
   const fields = leavesOf(records, records)
     .filter(({ keys }) => !isInUserMap(keys))

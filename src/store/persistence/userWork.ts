@@ -44,6 +44,7 @@ export function isWorthKeeping(session: Session): boolean {
   // An embedded page opens its scenario again on each load.
   if (embed) return false
   if (session.title?.isReceived === false) return true
+  if (session.isPreview) return false
   const original = builtIn(base)
   return !original || !sameDocument(currentBranch(session).document, original)
 }

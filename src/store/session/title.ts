@@ -31,11 +31,15 @@ export function typeTitle(writer: SessionWriter, typed: string): void {
   setTitle(writer, { text, isProposed: text === '', isReceived: false })
 }
 
-/** Called when a link or a web page leaves with these words. A lesson's link has no title, and is no run to keep. */
-export function markShared(writer: SessionWriter, { title }: LinkIntro): void {
-  if (title === undefined) return
-  const text = sanitizeLinkText(title, MAX_INTRO_LENGTH)
-  setTitle(writer, { text, isProposed: typedTitleOf(writer.session) === null, isReceived: false })
+/**
+ * Called when a link or a web page leaves with these words. A lesson's link has no title, and is no run to keep. Saving
+ * takes a while, in which the user may type a title or open another run than `shared`.
+ */
+export function markShared(writer: SessionWriter, { title }: LinkIntro, shared = writer.session): void {
+  if (title === undefined || shared.lifetime.aborted) return
+  const typed = typedTitleOf(writer.session)
+  const text = typed ?? sanitizeLinkText(title, MAX_INTRO_LENGTH)
+  setTitle(writer, { text, isProposed: typed === null, isReceived: false })
 }
 
 /** Gives the open run the title of a link into it, unless the run is the user's own work. */

@@ -13,22 +13,25 @@ const PUBLIC_FIELDS = setOf(`action agent agentId app appId condition containerI
   taskStatus to trigger type uuid what why zone`)
 
 /** The other fields of records and of their messages (`model/messages/`). */
-const OTHER_FIELDS = setOf(`actions active agentCapabilities agentInfo agents allocationInfo appDefinition arguments
-  arrivesAt at attributes behaviour body buildref call capabilities cause check checkpoint checkpointedResources
-  clientIp code command completedFrameworks config connected connection consecutiveFailures currentStep data
-  decline_offer_duration deployments depth details discovery domain downloadMs dueAt duration elected envs errors event
-  events executorIds executorInfo executorInfos exitCode expectedAgents extractDir failover failover_timeout
-  failoverTimeout filters force frameworkInfo frameworks gone gracePeriod grants guarantees headers healthy
-  heartbeatIntervalSeconds hostnames i impossible inverseOfferId inverseOfferIds inverseOffers isAllocated lastStartTime
-  launchExecutor leader limits local_port_max local_port_min marathon_config markGone masterInfo maxCompletionTime
-  maxGracePeriod md5 mesos_role message min_revive_offers_interval networkInfos offerConstraints offerFilters offers
-  open operationInfo operations operationUuid outOfMemory packagesFile pid pidFile pids plan principal process
-  processName pullPolicy query reconciliations refusals refusalsOmitted refuseSeconds registerTime reloadCmd
-  remoteAddress request requests resource result run shareCgroups shutdownGracePeriod signal slave slaveInfo stage start
-  startCmd startGracePeriod statuses statusUpdateUuid statusUuid step steps stopCmd stopTimeout suppressedRoles
-  taskGroup taskInfos tasks tasksHealthy tasksRunning tasksStaged tasksUnhealthy timeout timestamp total
-  totalPingTimeoutSeconds unacknowledgedTasks unacknowledgedUpdates unavailability unmapped unreachableTime update
-  updateOversubscribedResources updates used variables webuiUrl weight workDir`)
+const OTHER_FIELDS = setOf(`actions active agentCapabilities agentInfo agents alive allocationInfo apiVersion
+  appDefinition arguments arrivesAt at attributes behaviour between body buildref cached call capabilities cause check
+  checkpoint checkpointedResources clientIp code command completedFrameworks config connected connection
+  consecutiveFailures cpu currentStep data decline_offer_duration deployments depth details discovery domain downloadMs
+  dueAt duration durationMs elected envs errors event events executorIds executorInfo executorInfos exitCode
+  expectedAgents extractDir failover failover_timeout failoverTimeout filters force foreground frameworkInfo frameworks
+  gone gracePeriod grants guarantees headers healthy heartbeatIntervalSeconds hostnames i impossible instance interval
+  inverseOfferId inverseOfferIds inverseOffers isAllocated killPolicy lastStartTime launchExecutor leader limits
+  local_port_max local_port_min marathon_config markGone master masterInfo maxCompletionTime maxGraceMs maxGracePeriod
+  md5 memory mesos_role message metadata min_revive_offers_interval namespace networkInfos obeysStop offerConstraints
+  offerFilters offers open operationInfo operations operationUuid outOfMemory outputDir packagesFile pid pidFile
+  pidFileNewline pids plan policy principal process processes processName procName pullPolicy pwd query reconciliations
+  refusals refusalsOmitted refuseSeconds registerTime reloadCmd remoteAddress request requests resource restartPolicy
+  result run runMs shareCgroups shutdownGracePeriod signal simulate slave slaveInfo spec stage start startCmd
+  startExitCode startGracePeriod startMs statuses statusUpdateUuid statusUuid step steps stopCmd stopMs stopTimeout
+  suppressedRoles takeover taskGroup taskInfos tasks tasksHealthy tasksRunning tasksStaged tasksUnhealthy template
+  timeout timestamp total totalPingTimeoutSeconds unacknowledgedTasks unacknowledgedUpdates unavailability unkillable
+  unmapped unpackMs unreachableTime update updateOversubscribedResources updates used variables webuiUrl weight workDir
+  workPath`)
 
 /** Objects whose keys the user chooses, so that a key says nothing about its value. */
 const USER_MAPS = setOf('annotations env envs environment headers labels options parameters query secrets')

@@ -44,7 +44,7 @@ export function Preview({ fragment, children }: PreviewProps): ReactNode {
     <div className={styles.preview}>
       {children}
       {fragment ? (
-        <a href={fragment} target="_blank" rel="noreferrer">
+        <a href={fragment.startsWith('#') ? `${fragment}&preview=1` : fragment} target="_blank" rel="noreferrer">
           <span>{t('share.openPreview')}</span>
         </a>
       ) : null}
