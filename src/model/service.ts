@@ -45,6 +45,8 @@ export interface Remainder {
   readonly count: number
   /** Their agents, if all of them are out of the master's reach. */
   readonly cutOffOn?: readonly string[]
+  /** Set if all of them stop much later after all, as when their executors stop waiting for a crashed agent. */
+  readonly untilMs?: number
 }
 
 /** The instances that really serve at the end of a simulated future, of any version and on any host. */

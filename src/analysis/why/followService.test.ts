@@ -42,6 +42,26 @@ describe('a forecast', () => {
     expect(fixLines).toEqual([`- Repair the link between master and agent-2: no instance is left within ${duration} s`])
   })
 
+  const withFault = (name: string, fault: string) => {
+    const document = read(name)
+    const replace = (action) => ({ atMs: action.atMs, do: fault, agent: action.between[1] })
+    return { ...document, actions: document.actions.map((one) => (one.do === 'cutLink' ? replace(one) : one)) }
+  }
+
+  it('says when the leftover on a crashed agent stops', () => {
+    const { en, finalService } = answer(withFault('delete-forecast', 'crashAgent'), 50)
+    expect(en).toContain(
+      'it does not stop completely at first; 1 surplus instance keeps serving on agent-2, which the master cannot reach, until 920 s.',
+    )
+    expect(finalService.remains).toMatchObject([{ kind: 'surplus', untilMs: expect.closeTo(920_000, -3) }])
+  })
+
+  it('does not date the end of an instance that has died already', () => {
+    const { en } = answer(withFault('delete-forecast', 'powerOff'), 50)
+    expect(en).toContain('If you do nothing, the wait ends at 105.1 s.')
+    expect(en).not.toContain('no instance is left')
+  })
+
   it('does not credit a scale-down with the effect of a repair', () => {
     expect(answer('scale-credit', 40, '/web', { ...BUDGET, maxRuns: 0 }).en).toContain(
       'With the scenario’s later actions, only the 2 wanted instances are serving at 150 s.',
@@ -104,6 +124,12 @@ describe('the status and the cause', () => {
     expect(en).toContain('The restarted master waits 600 s for the former id of node-1 to register again')
     expect(en).not.toContain('has not reached')
     expect(fixLines).toEqual(['- Restart /wiki: 1 of 1 is running within 2 s'])
+  })
+
+  it('do not call several returned agents one new agent', () => {
+    const document = read('reboot')
+    Object.assign(document.actions[0].app, { instances: 2, constraints: [['hostname', 'UNIQUE']] })
+    expect(status(document, 180, '/wiki')).toContain('. node-1 is back as a new agent')
   })
 
   it('do not call an idle agent full because of a role', () => {

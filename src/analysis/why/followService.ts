@@ -3,6 +3,8 @@
  * serve on. So a run with old, surplus, cut-off or stopping instances goes on until the app is as wanted.
  */
 import { finalServiceOf } from '#facts/history/finalService.ts'
+import { historyOf } from '#facts/history/history.ts'
+import { statesAt } from '#facts/history/steps.ts'
 import type { Owner } from '#facts/trace/owners.ts'
 import { SAME_EVENT_MS } from '#model/next.ts'
 import { type FinalService, isAsWanted } from '#model/service.ts'
@@ -13,6 +15,14 @@ import type { Replay } from './replay.ts'
 
 /** What remains for this long counts as lasting, even if the budget ends before `LONGEST_TIMER_MS`. */
 const LASTING_REMAINS_MS = 300_000
+/** Outlasts the 15 minutes for which, by default, an executor waits for its crashed agent. */
+const EXECUTOR_RECOVERY_MS = 960_000
+
+function remainsOnCrashedAgent(run: Replay, { remains }: FinalService, atMs: number): boolean {
+  const moment = run.momentAt(atMs)
+  const agents = remains.flatMap(({ cutOffOn = [] }) => cutOffOn)
+  return agents.some((agent) => statesAt(historyOf(moment), agent, moment.ordinal).includes('down'))
+}
 
 /** `sinceMs`: when this run began to differ from what the user has seen. `doneMs`: when its scheduler is done. */
 export function* followService(
@@ -32,5 +42,9 @@ export function* followService(
     followedMs = nextMs
     service = serviceAt(doneMs + followedMs)
   }
-  return service
+  if (service.remains.length === 0 || !remainsOnCrashedAgent(run, service, doneMs + LONGEST_TIMER_MS)) return service
+  // These instances still count as remaining, but the longer run shows until when.
+  if (doneMs + EXECUTOR_RECOVERY_MS > run.reachedMs)
+    yield* advanceWithin(run, doneMs + EXECUTOR_RECOVERY_MS, eventLimit)
+  return serviceAt(doneMs + LONGEST_TIMER_MS)
 }

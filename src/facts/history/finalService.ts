@@ -23,6 +23,12 @@ function rowsByKind(end: TraceMoment, app: Workload): Record<Remainder['kind'], 
   }
 }
 
+/** When the last of these instances stops serving. Infinity if one serves for as long as the run was simulated. */
+function servesUntilMs(end: TraceMoment, rows: readonly CensusRow[]): number {
+  const stops = rows.map(({ tasks: [{ launch }] }) => launch.service.find(({ ordinal }) => ordinal > end.ordinal))
+  return stops.reduce((latest, stop) => Math.max(latest, stop?.atMs ?? Infinity), 0)
+}
+
 function remainsAt(end: TraceMoment, apps: readonly Workload[]): readonly Remainder[] {
   const rowsByApp = apps.map((app) => rowsByKind(end, app))
   const remains: Remainder[] = []
@@ -30,7 +36,9 @@ function remainsAt(end: TraceMoment, apps: readonly Workload[]): readonly Remain
     const rows = rowsByApp.flatMap((byKind) => byKind[kind])
     if (rows.length === 0) continue
     const cutOffOn = [...new Set(rows.map(({ agent }) => agent))]
-    remains.push({ kind, count: rows.length, ...(rows.every(({ reach }) => reach !== null) && { cutOffOn }) })
+    const isCutOff = rows.every(({ reach }) => reach !== null)
+    const untilMs = servesUntilMs(end, rows)
+    remains.push({ kind, count: rows.length, ...(isCutOff && { cutOffOn }), ...(untilMs < Infinity && { untilMs }) })
   }
   return remains
 }

@@ -77,7 +77,9 @@ export function resultText(words: NamingFormats, result: ReplayResult, now: Inst
     return observationText(words, result, whenText(words, observed.atMs, sinceMs), now)
   const { fromMs, serving, wanted, remains } = service
   const counts = { count: serving, wanted, when }
-  if (wanted === 0) return say(words, serving === 0 ? 'final.gone' : 'final.notGone', counts)
+  if (wanted === 0 && serving === 0) return say(words, fromMs === null ? 'waitEnds' : 'final.gone', counts)
+  const stopsLater = remains.every(({ untilMs }) => untilMs !== undefined)
+  if (wanted === 0) return say(words, stopsLater ? 'final.notGone.yet' : 'final.notGone', counts)
   if (serving > wanted) return say(words, fromMs === null ? 'final.surplus.same' : 'final.surplus', counts)
   if (fromMs === null && !isAsWanted(service)) return say(words, 'final.same', counts)
   const hasCutOff = now.census.groups.some(({ kind }) => kind === 'cutOff')
@@ -100,6 +102,10 @@ export function resultText(words: NamingFormats, result: ReplayResult, now: Inst
 const whereText = (words: NamingFormats, agents: readonly string[]): string =>
   say(words, 'remains.where', { agents: agentsText(words, agents) })
 
+function withEnd(words: NamingFormats, clause: string, untilMs: number | undefined): string {
+  return untilMs === undefined ? clause : say(words, 'remains.until', { clause, at: words.number(untilMs / 1000, 1) })
+}
+
 /** Says which instances serve on that are not as wanted. */
 export function remainsClauses(words: NamingFormats, service: FinalService | undefined): readonly string[] {
   if (!service) return []
@@ -108,18 +114,18 @@ export function remainsClauses(words: NamingFormats, service: FinalService | und
   const cutOff = remains.find(({ kind }) => kind === 'cutOff')
   // Which of several cut-off instances are the surplus ones is arbitrary, so they share a clause.
   const isShared = surplus?.cutOffOn && cutOff?.cutOffOn && remains.length === 2 && stoppedAtMs === undefined
-  if (isShared) {
+  if (isShared && surplus.untilMs === undefined && cutOff.untilMs === undefined) {
     const count = surplus.count + cutOff.count
     const instances = say(words, 'remains.tooMany', { count, surplus: surplus.count })
     return [
       say(words, 'remains', { instances, count, where: whereText(words, [...surplus.cutOffOn, ...cutOff.cutOffOn]) }),
     ]
   }
-  return remains.map(({ kind, count, cutOffOn }) => {
+  return remains.map(({ kind, count, cutOffOn, untilMs }) => {
     const where = cutOffOn ? whereText(words, cutOffOn) : ''
     const instances = say(words, `remains.${kind}`, { count })
     const key = kind === 'cutOff' ? 'remains.stays' : 'remains'
-    if (stoppedAtMs === undefined) return say(words, key, { instances, count, where })
+    if (stoppedAtMs === undefined) return withEnd(words, say(words, key, { instances, count, where }), untilMs)
     return say(words, 'remains.stopped', { instances, count, at: words.number(stoppedAtMs / 1000, 1) })
   })
 }

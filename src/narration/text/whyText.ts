@@ -68,6 +68,8 @@ export function whySentences(
     ...(facts.lacks && { lacks: words.list(needTexts(words, facts.lacks)) }),
   }
   const side = sideFactNames(facts).flatMap((name) => {
+    // The cause may name several agents, but `returned` is known only of the first.
+    if (name === 'returned') return say('why.returned', { agent: agentsText(words, [facts.agent ?? '']) })
     const agents = name === 'alsoOn' && facts[name]
     if (agents && agents.every((agent) => described.has(agent))) return []
     return say(`why.${name}`, agents ? { count: agents.length, agents: agentsText(words, agents) } : sideParams)
