@@ -10,6 +10,7 @@ export const SCENES = {
   tutorial: { play: tutorial, isTranslated: true },
   launch: { play: launch, isTranslated: true },
   steps: { play: steps, isTranslated: true, options: { deviceScaleFactor: 1.5 } },
+  received: { play: received, isTranslated: true },
   lesson: { play: lesson, isTranslated: true },
   presentation: {
     play: presentation,
@@ -156,6 +157,38 @@ async function steps({ page, url, labels, save }) {
   )
   save('steps', { still: await page.locator('p').screenshot() })
 }
+
+/** A link from Share, as a new profile opens it on a laptop and on a phone. */
+async function received({ page, url, lang, labels, save }) {
+  await page.goto(`${url}#/s/playground`)
+  await playTo(page, labels.submit)
+  await playTo(page, labels.powerOff)
+  await press(page, labels.share)
+  const dialog = page.getByRole('dialog')
+  await dialog.getByLabel(labels.runTitle, { exact: true }).fill(labels.question)
+  await dialog.getByLabel(labels.note).fill(labels.remark)
+  // Share makes the link again after typing has stopped.
+  await page.waitForTimeout(3000)
+  const link = await dialog.getByLabel(labels.link, { exact: true }).inputValue()
+  const screens = []
+  for (const width of [1180, 390]) {
+    const options = { viewport: { width, height: 720 }, locale: lang, reducedMotion: 'reduce', serviceWorkers: 'block' }
+    const reader = await page.context().browser().newPage(options)
+    await reader.goto(link)
+    await reader.locator('[data-shared-setup]').waitFor()
+    const { still } = await take(reader)
+    screens.push(`<img src="data:image/png;base64,${still.toString('base64')}">`)
+    await reader.close()
+  }
+  await page.goto('about:blank')
+  await page.setContent(`<style>${DEVICES}</style><p>${screens.join('')}`)
+  save('received', { still: await page.locator('p').screenshot() })
+}
+
+const DEVICES = `
+  p { display: flex; gap: 24px; width: max-content; padding: 16px }
+  img { border: 6px solid #2b3040; border-radius: 14px }
+  img + img { border-radius: 28px }`
 
 /** Follows docs/guide.md. The README shows the picture `result` too. */
 async function tutorial({ page, url, lang, labels, save }) {
