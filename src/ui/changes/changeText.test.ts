@@ -1,5 +1,11 @@
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
+import { withMemberAt } from '#base/json.ts'
+import { redactTogether } from '#content/scenarios/redaction.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import { KINDS } from '#model/secrets/kinds.fixture.ts'
+import { MARKER } from '#model/secrets/secrets.fixture.ts'
+import { simulate } from '#sim/simulate.ts'
 import { agents, marathonRun, submit } from '#views/compare/compare.fixture.ts'
 import { expect, it } from 'vitest'
 import { changeTexts } from './changeText.ts'
@@ -37,6 +43,7 @@ it.each([
     [[api({ env: { 'redacted-1': 'redacted-3' } })]],
     ['Submit /api at 9 s: Variables changed'],
   ],
+  [[[api()]], [[api({ env: { PIN: '' } })]], ['Submit /api at 9 s: Variables › PIN default → ""']],
   [[[group(64)]], [[group(1024)]], [expect.stringMatching(/: db › Memory 64 MB → 1 GB$/)]],
   [[[powerOff(20_000)]], [[powerOff(30_000)]], ['Power off agent-1 at 30 s instead of 20 s']],
   [[[powerOff(20_000)]], [[]], ['Removed: Power off agent-1 at 20 s']],
@@ -55,4 +62,26 @@ it.each([
   const { document, trace } = marathonRun(...after)
   const lines = changeTexts(WORDS, marathonRun(...before).document, document, trace)
   expect(lines.map((line) => line.replaceAll('\u00a0', ' '))).toEqual(texts)
+})
+
+function textsIn(value: unknown, path = []) {
+  if (typeof value === 'string') return [{ path, value }]
+  if (typeof value !== 'object' || value === null) return []
+  return Object.entries(value).flatMap(([key, one]) =>
+    textsIn(one, [...path, Array.isArray(value) ? Number(key) : key]),
+  )
+}
+
+it.each(Object.entries(KINDS))('shows no redacted value and no placeholder in a reply: %s', (_, original) => {
+  const [received] = redactTogether([original])
+  const { trace } = simulate(parseScenario({ ...received, untilMs: 20_000 }).value)
+  const lines = textsIn(received).flatMap(({ path, value }) => {
+    const edited = withMemberAt(received, path, MARKER + value.replace(/redacted-\d+/g, ''))
+    if (!parseScenario(edited).ok) return []
+    const [reply, earlier] = redactTogether([edited, received])
+    // Names, such as an app's id, are not redacted.
+    return JSON.stringify(reply).includes(MARKER) ? [] : changeTexts(WORDS, earlier, reply, trace)
+  })
+  expect(lines).not.toEqual([])
+  expect(lines.filter((line) => line.includes(MARKER) || line.includes('redacted'))).toEqual([])
 })

@@ -20,7 +20,7 @@ export function shortList(words: Words, texts: readonly string[], most = MAX_LIS
 
 export function valueText(words: ChangeWords, value: unknown): string {
   if (value === undefined || value === null) return words.with('changes').t('default')
-  const text = typeof value === 'string' ? value : JSON.stringify(value)
+  const text = typeof value === 'string' && value !== '' ? value : JSON.stringify(value)
   return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}…` : text
 }
 
@@ -82,7 +82,8 @@ export function settingText(words: ChangeWords, { name, path, left, right }: Cha
   const isHidden = (words.hidesTexts && hasText && !label) || values.some(hasPlaceholders)
   if (!isHidden) return `${place} ${values.join(' → ')}`
   // A placeholder says nothing.
-  return words.with('changes').t('changed', { name: place.replaceAll(/ › redacted-\d+/g, '') })
+  const named = place.split(' › ').filter((part) => !hasPlaceholders(part))
+  return words.with('changes').t('changed', { name: named.join(' › ') })
 }
 
 /** Keeps a unit, as in "Interval, s", and drops an instruction, as in "Arguments, one per line". */
