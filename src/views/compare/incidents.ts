@@ -1,7 +1,7 @@
 /**
  * Finds the two results that a comparison is about. A run has a result for each change, so there are several pairs: one
- * for the first action that only one run has, and one for each later fault or request that both have. The comparison
- * shows the pair whose figures differ most.
+ * for the first action that only one run has, and one for each later fault or request. The comparison shows the pair
+ * whose figures differ most.
  */
 import { TRAITS } from '#model/actions/traits.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -17,13 +17,13 @@ import type { Formats } from '#narration/text/whyText.ts'
 import { momentOfRecord, type TraceMoment } from '#facts/trace/moment.ts'
 import type { ViewOptions } from '#facts/settings/view.ts'
 import { type Both, forBothSides, type SideName, SIDES } from './chapters.ts'
-import { editsBetween } from './edits.ts'
-import { compareEnds, rankOfResults, withResults } from './outcomes.ts'
+import { type Edits, editsBetween, isSameButForTime } from './edits.ts'
+import { compareEnds, downGapOfResults, rankOfResults, withResults } from './outcomes.ts'
 
 export type ComparedRun = TraceMoment & { readonly document: ScenarioDocument }
 
 /** Each pair takes two results to compute, and a long session has many changes. */
-const MAX_SHARED_CHANGES = 4
+const MAX_CHANGES = 4
 
 /** The times of the latest changes that both runs have after they diverge. A repair belongs to the result of its fault. */
 function sharedChangeTimes(runs: Both<ComparedRun>, ownTimes: readonly number[], divergesAtMs: number): number[] {
@@ -34,7 +34,19 @@ function sharedChangeTimes(runs: Both<ComparedRun>, ownTimes: readonly number[],
   ])
   const endMs = Math.min(runs.left.at, runs.right.at)
   const shared = [...times].filter((ms) => ms > 0 && ms >= divergesAtMs && ms <= endMs && !ownTimes.includes(ms))
-  return sort(shared).reverse().slice(0, MAX_SHARED_CHANGES)
+  return sort(shared).reverse().slice(0, MAX_CHANGES)
+}
+
+/** The times of the latest changes that only one run has, after its first. A moved action stays with its counterpart. */
+function furtherOwnTimes(runs: Both<ComparedRun>, edits: Edits): number[] {
+  const times = SIDES.flatMap((side) => {
+    const others = edits[side === 'left' ? 'right' : 'left']
+    return edits[side]
+      .filter((action) => TRAITS[action.do].kind !== 'recovery' && !others.some((one) => isSameButForTime(one, action)))
+      .map(({ atMs = 0 }) => atMs)
+      .filter((ms) => ms > (edits[side][0]?.atMs ?? 0) && ms <= runs[side].at)
+  })
+  return sort(new Set(times)).slice(-MAX_CHANGES)
 }
 
 /** Returns a function that finds a run's result for the changes from a time on. `starts` begin other pairs. */
@@ -101,14 +113,18 @@ export function compareResults(runs: Both<ComparedRun>, view: ViewOptions, words
   const edits = editsBetween(runs.left.document, runs.right.document)
   const ownTimes = SIDES.flatMap((side) => edits[side].map(({ atMs = 0 }) => atMs))
   const shared = sharedChangeTimes(runs, ownTimes, divergesAtMs)
-  const starts = [...shared, min(ownTimes) ?? shared.at(-1) ?? 0]
   const searches = forBothSides((side) => resultSearch(runs[side], shared, { ...view, figure: 'overview' }, words))
   const ends = compareEnds(runs, divergesAtMs)
-  const pairs = [...new Set(starts)].map((fromMs) => {
+  const pairFrom = (fromMs: number) => {
     const moments = forBothSides((side) => searches[side](fromMs))
     const results = forBothSides((side) => moments[side]?.result ?? resultAt(runs[side], words))
     return { fromMs, moments, results, outcomes: withResults(ends, results, fromMs) }
-  })
+  }
+  const ownPairs = sort(
+    [min(ownTimes) ?? shared.at(-1) ?? 0, ...furtherOwnTimes(runs, edits)].map(pairFrom),
+    (pair) => -downGapOfResults(pair.outcomes),
+  )
+  const pairs = [...shared.map(pairFrom), ...ownPairs]
   const chosen = least(pairs, (pair) => rankOfResults(pair.outcomes)) as (typeof pairs)[number]
   const { fromMs, moments, results, outcomes } = chosen
   const texts = causesOf(words, results)

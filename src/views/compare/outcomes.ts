@@ -1,12 +1,13 @@
 /**
  * Compares two runs (the sides `left` and `right`): each workload (an app, pod or job), and each component (such as an
- * agent). The state is that at the end of the comparison. All durations and losses come from the run's result.
+ * agent). The state is that at the end of the comparison. Losses and their durations come from the run's result.
  */
 import { sameJson } from '#base/json.ts'
-import { min, sort } from 'd3'
+import { max, min, sort } from 'd3'
 import { isDrained } from '#narration/cluster/agents.ts'
 import { historyOf } from '#facts/history/history.ts'
 import { serviceAt, serviceIn, summarize } from '#facts/history/service.ts'
+import { lastStartMs, longestReportDelayMs } from '#facts/history/startTimes.ts'
 import {
   failureAt,
   statesAt,
@@ -33,6 +34,9 @@ export interface WorkloadOutcome extends AppFigures {
   readonly isLooping: boolean
   /** The number of tasks with an unplanned end since the runs diverged. */
   readonly failures: number
+  /** A result times only its subject's launch, and no report. These two show a delay that the results leave out. */
+  readonly startMs: number | null
+  readonly reportDelayMs: number
   readonly version: number
   /** In a contest of short tasks, how many it typically runs. */
   readonly typicalTasks: number | null
@@ -60,6 +64,8 @@ const KINDS = [
   'peak',
   'unreported',
   'failures',
+  'start',
+  'report',
   'agents',
 ] as const
 export type DifferenceKind = (typeof KINDS)[number]
@@ -87,6 +93,8 @@ export interface Outcomes {
 
 /** Times that are less than this apart count as equal, because each message has a random latency. */
 export const SAME_TIME_MS = 500
+/** Any change can move a start to the allocator's next round. */
+const SAME_START_MS = 2000
 
 /** The state at the end, without the figures of a result. The runs are identical before `divergesAtMs`. */
 export function compareEnds(moments: Both<TraceMoment>, divergesAtMs: number): Outcomes {
@@ -147,6 +155,14 @@ export function rankOfResults({ workloads }: Outcomes): number {
   return min(kinds, rankOf) ?? KINDS.length
 }
 
+/** The largest difference between an app's downtimes in the two results. */
+export function downGapOfResults({ workloads }: Outcomes): number {
+  const gaps = workloads.map(
+    ({ left, right }) => left && right && Math.abs(lossTimes(left).downMs - lossTimes(right).downMs),
+  )
+  return max(gaps, (gap) => gap) ?? 0
+}
+
 /** An id may be ambiguous in only one of the runs. */
 function nameInBoth(moments: Both<TraceMoment>, { id, framework }: Workload): string {
   if (id === '') return frameworkName(framework)
@@ -170,6 +186,8 @@ function endOf(run: TraceMoment, workload: Workload, fromMs: number): WorkloadOu
     serving: serviceAt(workload, ordinal),
     isLooping: keepsFailing(run, workload),
     failures: tasks.filter((task) => (failureAt(task, ordinal)?.atMs ?? -1) >= fromMs).length,
+    startMs: lastStartMs(workload, ordinal),
+    reportDelayMs: longestReportDelayMs(workload, fromMs, ordinal),
     version: stepAt(workload.versions, ordinal)?.number ?? 1,
     typicalTasks: typicalTasksOf(run, workload),
     agents: [...new Set(live.map(({ agent }) => agent))].sort(),
@@ -187,8 +205,8 @@ export function lossTimes({ impact }: AppFigures) {
   }
 }
 
-function areApart(a: number | null | undefined, b: number | null | undefined): boolean {
-  return typeof a === 'number' && typeof b === 'number' && Math.abs(a - b) >= SAME_TIME_MS
+function areApart(a: number | null | undefined, b: number | null | undefined, byMs = SAME_TIME_MS): boolean {
+  return typeof a === 'number' && typeof b === 'number' && Math.abs(a - b) >= byMs
 }
 
 export function differencesOfFigures(left: AppFigures, right: AppFigures): readonly DifferenceKind[] {
@@ -223,6 +241,8 @@ function findMainDifference({ left, right }: Both<WorkloadOutcome | null>): Diff
     version: left.version !== right.version,
     unreported: unreportedOf(left) !== unreportedOf(right),
     failures: left.failures !== right.failures,
+    start: areApart(left.startMs, right.startMs, SAME_START_MS),
+    report: areApart(left.reportDelayMs, right.reportDelayMs),
     agents: !sameJson(left.agents, right.agents),
   }
   return KINDS.find((kind) => differs[kind] ?? figures.includes(kind)) ?? null

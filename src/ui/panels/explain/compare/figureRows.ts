@@ -86,6 +86,14 @@ const CELLS = {
   upgrade: ({ span }, { upgrade }) => timeCell(span(upgrade?.tookMs ?? 0), 'upgraded', upgrade?.tookMs ?? 0),
   peak: (words, { upgrade }) => countCell(words, 'peak', upgrade?.peak ?? 0),
   failures: (words, { failures }) => ({ ...countCell(words, 'failures', failures), harm: failures }),
+  start: ({ span }, { workload, startMs }) => ({
+    ...timeCell(span(startMs ?? 0), workload.kind === 'job' ? 'started' : 'grown', startMs ?? 0),
+    harm: 0,
+  }),
+  report: ({ t, span }, { reportDelayMs: ms }) =>
+    ms < SAME_TIME_MS
+      ? { text: t('figure.noDelay'), finding: { kind: 'noReportDelay' }, size: 0, harm: 0 }
+      : timeCell(span(ms), 'reportDelay', ms),
 } as const satisfies Partial<Record<DifferenceKind, CellOf>>
 
 type FigureKind = keyof typeof CELLS
@@ -96,7 +104,7 @@ export interface FigureRow extends Both<Cell> {
   readonly worse: SideName | undefined
 }
 
-function rowOf(words: CompareWords, app: WorkloadComparison, kind: FigureKind): FigureRow {
+export function rowOf(words: CompareWords, app: WorkloadComparison, kind: FigureKind): FigureRow {
   const absent: Cell = { text: words.t('figure.absent'), finding: { kind: 'absent' }, size: 0 }
   const { left, right } = forBothSides((side) => (app[side] ? CELLS[kind](words, app[side]) : absent))
   const gap = left.text === right.text ? 0 : (left.harm ?? NaN) - (right.harm ?? NaN)
@@ -121,6 +129,7 @@ function kindsOf({ workload, left, right, mainDifference }: WorkloadComparison):
   return [
     ...(hasTasks ? (['running'] as const) : []),
     ...figures.filter((kind): kind is FigureKind => !isRepeated(kind)),
+    ...(mainDifference === 'start' || mainDifference === 'report' ? [mainDifference] : []),
     ...(isJob || mainDifference === 'failures' ? (['failures'] as const) : []),
   ]
 }

@@ -2,6 +2,10 @@
 import { withMemberAt } from '#base/json.ts'
 import { makeRng, nextInt } from '#base/rng.ts'
 import { EXAMPLES } from '#content/scenarios/examples.ts'
+import { headcountAt } from '#facts/history/census.ts'
+import { isShort, serviceIn, summarize } from '#facts/history/service.ts'
+import { failureAt, stepAt } from '#facts/history/steps.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { DEFAULT_VIEW } from '#facts/settings/view.ts'
 import { planAt } from '#features/whatIf/narration/plan.ts'
 import { watchRow } from '#features/whatIf/store/watch.ts'
@@ -15,11 +19,13 @@ import { seeds } from '#verification/truth/seeds.fixture.ts'
 import { SIDES } from '#views/compare/chapters.ts'
 import { agents, marathonRun, submit } from '#views/compare/compare.fixture.ts'
 import { compareResults } from '#views/compare/incidents.ts'
+import { SAME_TIME_MS } from '#views/compare/outcomes.ts'
+import { max, sum } from 'd3'
 import { expect, it } from 'vitest'
 import { experimentEntries } from '../../../acting/experimentMenu.ts'
 import { userOf, WEB } from '../../../acting/user.fixture.ts'
 import { compareWords } from './compareWords.ts'
-import { figureRows } from './figureRows.ts'
+import { figureRows, rowOf } from './figureRows.ts'
 
 const plain = (text: string): string => text.replaceAll('\u00a0', ' ')
 const example = (id: string) => atResult(EXAMPLES.find((one) => one.id === id))
@@ -126,6 +132,11 @@ it('shows the latest outage that differs, and not one that both runs had before 
 })
 
 const END_MS = 260_000
+const update = (upgradeStrategy) => ({
+  do: 'updateApp',
+  framework: 'marathon',
+  app: { id: '/api', cmd: './v2', upgradeStrategy },
+})
 const FAULTS = [
   [
     { do: 'powerOff', agent: 'agent-1' },
@@ -139,7 +150,8 @@ const FAULTS = [
     { do: 'cutLink', between: ['master', 'agent-1'] },
     { do: 'healLink', between: ['master', 'agent-1'] },
   ],
-  [{ do: 'updateApp', framework: 'marathon', app: { id: '/api', cmd: './v2' } }],
+  [update({ minimumHealthCapacity: 1, maximumOverCapacity: 1 })],
+  [update({ minimumHealthCapacity: 0.5, maximumOverCapacity: 0 })],
   [],
 ]
 
@@ -161,28 +173,117 @@ function randomRuns(seed: number) {
   return { left: run(ours), right: run(theirs) }
 }
 
-it.each(seeds(6, { nightly: 300 }))(
-  'has only figures and causes that the result of that side states: seed %i',
-  (seed) => {
-    const words = compareWords(WORDS.with('compare'), { left: 'A', right: 'B' })
-    const { results, outcomes, causes } = compareResults(randomRuns(seed), DEFAULT_VIEW, WORDS)
-    for (const side of SIDES) {
-      const result = results[side]
-      const text = plain(resultLines(result).join('\n'))
-      // A phase's time is rounded in a sentence.
-      const isPhase = result.phases.some(({ label }) => causes?.[side].includes(label))
-      if (causes?.[side] && !isPhase) expect(text).toContain(plain(causes[side]).replace(/\.$/, ''))
-      for (const app of outcomes.workloads) {
-        const verdict = result.verdictOn(app[side].workload)
-        const rows = figureRows(words, app).filter(({ kind }) => !['running', 'failures'].includes(kind))
-        for (const { kind, [side]: cell } of rows) {
-          const { value } = cell.finding
-          if (kind === 'down') expect(cell.size).toBe(verdict.kind === 'down' ? (verdict.ms ?? Infinity) : 0)
-          if (kind === 'duplicates') expect(/duplicate|twice|instead of/.test(text), text).toBe(cell.size > 0)
-          const isStated = kind === 'down' || kind === 'launch' || (kind === 'degraded' && verdict.kind === 'degraded')
-          if (isStated && value !== undefined) expect(text, kind).toContain(plain(value))
-        }
-      }
-    }
+/** The steps of an app's tasks, replayed one by one: the most that were starting or running at once. */
+function peakOf({ tasks }, fromMs: number): number {
+  const isActive = (task, ordinal) => /launching|checking|running|unhealthy/.test(stepAt(task.steps, ordinal)?.state)
+  const steps = tasks.flatMap((task) => task.steps).filter(({ atMs }) => atMs >= fromMs)
+  return max(steps, ({ ordinal }) => tasks.filter((task) => isActive(task, ordinal)).length)
+}
+
+/**
+ * Checks one side's cell of each kind. `text` is what the result says about the app, `end` the last moment of the run,
+ * and `sinceMs` the time from which the runs differ. A figure that no result has is checked against the run.
+ */
+const CHECKS = {
+  down({ size, text: shown }, { verdict, text }) {
+    expect(size).toBe(verdict.kind === 'down' ? (verdict.ms ?? Infinity) : 0)
+    if (verdict.kind === 'down' && verdict.ms) expect(text).toContain(shown)
   },
-)
+  degraded({ size, text: shown }, { verdict, text, lost }) {
+    if (verdict.kind !== 'down' && verdict.kind !== 'degraded') return expect(size).toBe(0)
+    if (size === Infinity) expect(text).toMatch(/is down|only|still/)
+    else expect(size).toBe(lost.shortMs)
+    if (verdict.kind === 'degraded' && verdict.ms)
+      expect([size, text]).toEqual([verdict.ms, expect.stringContaining(shown)])
+  },
+  lowest({ size, finding }, { verdict, text, lost, words }) {
+    if (verdict.kind !== 'down' && verdict.kind !== 'degraded') return expect(size).toBe(0)
+    const { serving, wanted } = lost.lowest
+    expect([finding.params.serving ?? finding.value, finding.params.count]).toEqual([serving, wanted])
+    if (finding.kind === 'lowest') expect(finding.value).toBe(words.span(lost.fewestMs))
+    // A line that joins two statements about an app has no count.
+    if (serving === 0 || !text.includes('; was degraded'))
+      expect(text).toContain(serving ? `${serving} of ${wanted}` : 'down')
+  },
+  duplicates({ size }, { verdict, text }) {
+    expect(/duplicate|twice|instead of/.test(text), text).toBe(size > 0)
+    if (verdict.kind === 'duplicates') expect(size).toBe(verdict.count)
+  },
+  launch({ size }, { result }) {
+    expect(Math.abs(size - sum(result.phases, ({ ms }) => ms))).toBeLessThan(100)
+  },
+  upgrade({ size }, { workload, result }) {
+    const { ordinal, atMs } = workload.versions.at(-1)
+    const finish = workload.counts.find((step) => step.ordinal > ordinal && step.atMs > atMs && !step.deploying)
+    expect(size).toBe(finish.atMs - result.period.fromMs)
+    // The headline times the new instances, and the old ones stop a moment later.
+    const [, stated] = /^Version 2 of \/api is running after ([\d.]+) s/.exec(plain(result.headline)) ?? []
+    if (stated) expect(Math.abs(size - 1000 * Number(stated))).toBeLessThan(1000)
+  },
+  peak({ size }, { workload, result }) {
+    expect(size).toBe(peakOf(workload, result.period.fromMs))
+  },
+  running({ finding }, { workload, end, result, verdict }) {
+    const { serving, wanted } = headcountAt(end, workload)
+    expect([finding.value, finding.params.count]).toEqual([serving, wanted])
+    if (result.subject === workload && result.waiting) expect(serving, verdict.kind).toBeLessThan(wanted)
+  },
+  start({ size }, { workload }) {
+    const most = max(workload.service, ({ instances, wanted }) => Math.min(instances, wanted))
+    expect(Math.abs(size - workload.service.find(({ instances }) => instances >= most).atMs)).toBeLessThan(100)
+  },
+  report({ size }, { workload, end, sinceMs }) {
+    const { trace } = end
+    const delays = workload.tasks.map(({ records, processChanges }) => {
+      const heard = records.find((k) => trace.seenBy(k) === 'master' && trace.nameAt(k) === 'TASK_RUNNING')
+      return trace.at[heard] >= sinceMs ? trace.at[heard] - processChanges[0].atMs : 0
+    })
+    expect(size).toBe(max(delays) < SAME_TIME_MS ? 0 : max(delays))
+  },
+  failures({ size }, { workload, end, sinceMs }) {
+    expect(size).toBe(workload.tasks.filter((task) => failureAt(task, end.ordinal)?.atMs >= sinceMs).length)
+  },
+}
+
+it.each(seeds(6, { nightly: 300 }))('has the figures and causes of each side’s result: seed %i', (seed) => {
+  const words = compareWords(WORDS.with('compare'), { left: 'A', right: 'B' })
+  const runs = randomRuns(seed)
+  const { results, outcomes, causes } = compareResults(runs, DEFAULT_VIEW, WORDS)
+  const sinceMs = identicalUntilMs(runs.left.document, runs.right.document)
+  for (const side of SIDES) {
+    const result = results[side]
+    const text = plain(resultLines(result).join('\n'))
+    const phases = result.phases.map(({ ms, label }) => `${words.span(ms)} ${label}.`)
+    const cause = causes?.[side]
+    if (cause && !phases.includes(cause)) expect(text).toContain(plain(cause).replace(/\.$/, ''))
+    for (const app of outcomes.workloads) {
+      const outcome = app[side]
+      const { workload, impact } = outcome
+      const levels = impact
+        ? serviceIn(
+            [workload],
+            impact.fromMs,
+            max(impact.losses, ({ toMs }) => toMs),
+          )
+        : []
+      const lost = summarize(levels.filter(isShort))
+      const facts = {
+        words,
+        result,
+        text,
+        workload,
+        lost,
+        sinceMs,
+        end: runs[side],
+        verdict: result.verdictOn(workload),
+      }
+      // A comparison leaves out the figures that are equal, but they must be right too.
+      const isAbsent = { launch: !outcome.launchMs, upgrade: !outcome.upgrade, peak: !outcome.upgrade }
+      for (const kind of Object.keys(CHECKS).filter((one) => !isAbsent[one])) {
+        const cell = rowOf(words, app, kind)[side]
+        CHECKS[kind]({ ...cell, text: plain(cell.text) }, facts)
+      }
+      for (const { kind } of figureRows(words, app)) expect(CHECKS).toHaveProperty(kind)
+    }
+  }
+})

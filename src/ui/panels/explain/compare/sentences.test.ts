@@ -1,6 +1,7 @@
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
+import { SCENARIOS } from '#content/scenarios/index.ts'
 import { agents, LOSE_UPDATE, marathonRun, submit } from '#views/compare/compare.fixture.ts'
 import { compareResults } from '#views/compare/incidents.ts'
 import { DEFAULT_VIEW } from '#facts/settings/view.ts'
@@ -116,6 +117,33 @@ it('marks only the worse run, and rounds the headline like the figures', () => {
   const [down] = figureRows(ENGLISH, outcomesOf(runs.left, runs.right).workloads[0])
   expect(down).toMatchObject({ label: 'Down', worse: 'right', right: { text: expect.stringMatching(/^\d\d s$/) } })
   expect(told(runs.left, runs.right)[0]).toBe('In “mine”, /web is down for 1 s instead of 86 s')
+})
+
+const JOB = SCENARIOS.find(({ id }) => id === 'idea-6-two-acknowledgements').document
+const jobRun = (more = {}) => marathonRun([], { ...JOB, untilMs: 40_000, ...more })
+
+it('shows the late status update of a job that has finished in both runs', () => {
+  const runs = [jobRun(), jobRun({ actions: [] })] as const
+  expect(told(...runs)[0]).toBe(
+    'In “mine”, t is reported as running with a delay of 10 s; in “main”, it is reported without delay',
+  )
+  expect(figures(...runs)).toEqual([['Status update delay', '10 s', 'none']])
+})
+
+it('shows the late start of a job that has finished in both runs', () => {
+  const run = (startAtMs: number) => jobRun({ actions: [], frameworks: [{ ...JOB.frameworks[0], startAtMs }] })
+  expect(told(run(10_000), run(0))[0]).toMatch(/^In “mine”, t starts its last task at 1\d s instead of [\d.]+ s$/)
+})
+
+it('does not let a short outage hide a longer one that follows in the same run', () => {
+  const start = [{ atMs: 10_000, do: 'addAgent', agent: agents(4, 4)[1] }]
+  const run = (...more: object[]) => ({ ...marathonRun([...start, ...more], { untilMs: 170_000 }), at: 170_000 })
+  const faults = [
+    { atMs: 20_000, do: 'drainAgent', agent: 'agent-1' },
+    { atMs: 35_000, do: 'reactivateAgent', agent: 'agent-1' },
+    { atMs: 50_000, do: 'powerOff', agent: 'agent-2' },
+  ]
+  expect(told(run(...faults), run())[0]).toMatch(/^In “mine”, \/web is down for [789]\d s; .* \(from 50 s on\)$/)
 })
 
 it('says that equal runs end the same way', () => {
