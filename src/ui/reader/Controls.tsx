@@ -10,7 +10,6 @@ import { type ReactNode, useMemo, useState } from 'react'
 import { describeMoment } from '../shell/momentText.ts'
 import { Button, CommandButton } from '../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
-import { onSingleClick } from '../widgets/doubleClick.ts'
 import { Icon } from '../widgets/Icon.tsx'
 import styles from './reader.module.css'
 
@@ -90,17 +89,12 @@ export function ReplayBar(): ReactNode {
   }
   return (
     <div className={styles.replayBar} data-replay-bar>
-      <Button
-        variant="primary"
-        aria-label={label}
-        data-tip={label}
-        onClick={onSingleClick(() => intents.setPlaying(!isPlaying))}
-      >
+      <Button variant="primary" aria-label={label} data-tip={label} onClick={() => intents.setPlaying(!isPlaying)}>
         <Icon name={isPlaying ? 'pause' : 'play'} />
         {hasEnd ? null : label}
       </Button>
       {hasEnd ? <PositionSlider key={branch} onEnd={skip} /> : null}
-      {hasEnd ? <Button onClick={onSingleClick(skip)}>{t('narration.skip')}</Button> : null}
+      {hasEnd ? <Button onClick={skip}>{t('narration.skip')}</Button> : null}
     </div>
   )
 }
