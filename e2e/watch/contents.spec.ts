@@ -24,7 +24,6 @@ const contentsIn = (page: Page, kind = '') => page.locator(kind ? `[data-content
 async function openBefore(mesoscope: Mesoscope, name: string, changes: object = {}): Promise<void> {
   const packed = deflateRawSync(JSON.stringify({ ...CLUSTER, ...changes })).toString('base64url')
   await mesoscope.open(`#/d/${packed}?v=1&view=overview`)
-  await mesoscope.page.getByRole('button', { name: 'Close this introduction' }).click()
   await mesoscope.computed()
   await mesoscope.goto((await mesoscope.find({ type: 'sent', name })) - 1)
 }
