@@ -12,6 +12,7 @@ import { writeSettings } from './persistence/settings.ts'
 import { clearSavedPosition, readSavedPosition, savePosition } from './links/reloadPosition.ts'
 import { openLink } from './links/openLink.ts'
 import { AddressBar } from './links/addressBar.ts'
+import { arrivalInHistory } from './links/arrival.ts'
 import type { OpeningResult } from './links/opening.ts'
 import { isStoryAddress } from './links/storyAddress.ts'
 import { embeddedLink } from './standalone.ts'
@@ -69,7 +70,8 @@ async function openInitialLink(
   const result = await openLink(app.opener, window.location.hash, {
     restore: true, // Continues the user's stored work on the scenario, if there is any.
     workspace,
-    isPageLoad: true,
+    // The reader's page shows what its address says, even if another tab has since changed the stored run.
+    prefersStored: !arrivalInHistory(window.history.state)?.isReading,
     savedPosition: readSavedPosition(window),
     // The story and lessons (guided tours of a scenario) set the playback position themselves.
     autoplay: mayAutoplay(app) && !handover && !new URLSearchParams(window.location.search).has('lesson'),

@@ -101,7 +101,7 @@ async function openWorkspace(opener: Opener, id: string, fragment: string, optio
   if (result === 'missing') opener.writer.notify({ key: 'notice.keep.elsewhere', params: {}, tone: 'error' })
   if (result !== 'opened') return result
   const query = parseWorkspaceQuery(fragment)
-  if (options.isPageLoad) {
+  if (options.prefersStored) {
     resumeAfterPageLoad(opener, query, options)
     return result
   }

@@ -19,13 +19,13 @@ export function sharedSession(session: Session): Session {
 export function returnToShared({ store, intents, playback, highlight, opener }: App): void {
   const { arrival } = store.getState()
   if (!arrival?.place) return
-  const { branch, view, comparedWith, place } = arrival
+  const { branch, view, comparedWith, openBox = null, place } = arrival
   intents.compareWith(null)
   intents.select(null)
   intents.switchBranch(branch)
   playback.pauseAt(place.cursor)
   opener.writer.setBranch(branch, { target: null })
-  opener.writer.set({ view, selection: place.selection })
+  opener.writer.set({ view, openBox, selection: place.selection })
   intents.compareWith(comparedWith)
   highlight.clear()
   openDockTab(null)
