@@ -22,7 +22,8 @@ interface SimulatedResponse {
 
 interface Exchange {
   readonly requester: string
-  readonly actionRecord: number
+  /** The time of the action. */
+  readonly atMs: number
   state: 'waiting' | 'answered' | 'lost'
   response?: SimulatedResponse
 }
@@ -36,9 +37,7 @@ export function sendRequest(
   actionRequest: ActionRequest,
   requester = 'client',
 ): Result<SimulatedResponse | null, Refusal> {
-  // Events of the current millisecond may still be due, and their records come before that of the action.
-  session.advance(session.now)
-  const exchange: Exchange = { requester, actionRecord: session.records, state: 'waiting' }
+  const exchange: Exchange = { requester, atMs: session.now + 1, state: 'waiting' }
   const stopWatching = session.watch(followExchange(exchange))
   const done = session.perform(actionRequest)
   if (done.ok) session.advanceUntil(() => exchange.state !== 'waiting', TIMEOUT_MS)
@@ -49,18 +48,20 @@ export function sendRequest(
 
 /** Returns a function that updates `exchange` with each new record, which is row `i` of a batch. */
 function followExchange(exchange: Exchange): RecordWatcher {
-  // Indexes of the records found so far: 41, 45 and 47 in the example.
-  const found: { request?: number; arrival?: number; response?: number } = {}
+  // Indexes of the records found so far: 40, 41, 45 and 47 in the example.
+  let found: { action?: number; request?: number; arrival?: number; response?: number } = {}
   return (batch, i) => {
     const record = batch.first + i
     const type = batch.type[i]
     const link = batch.link[i]
+    // Scripted actions of the same millisecond come first, so the last action is ours.
+    if (type === RECORD.action && batch.at[i] === exchange.atMs) found = { action: record }
     if (type === RECORD.lost && (link === found.request || link === found.response)) exchange.state = 'lost'
     if (type === RECORD.delivered && link === found.request) found.arrival ??= record
     if (type === RECORD.delivered && link === found.response && exchange.state !== 'lost') exchange.state = 'answered'
     if (type !== RECORD.sent || exchange.response) return
 
-    if (batch.cause[i] === exchange.actionRecord && batch.fromAt(i) === exchange.requester) found.request ??= record
+    if (batch.cause[i] === found.action && batch.fromAt(i) === exchange.requester) found.request ??= record
     if (batch.cause[i] !== found.arrival || batch.toAt(i) !== exchange.requester) return
     const status = Number(batch.nameAt(i)) // A response is named after its HTTP status.
     if (Number.isNaN(status)) return

@@ -44,6 +44,27 @@ describe('a session', () => {
     }
   })
 
+  describe('with a scripted action in the millisecond of a request', () => {
+    const submit = (id: string) => ({ do: 'submitApp', framework: 'marathon', app: { id, cmd: 'sleep 100' } })
+    function beforeScriptedAction(): Session {
+      const live = session({ ...CLUSTER, actions: [{ atMs: 5001, ...submit('/scripted') }] })
+      live.advance(5000)
+      return live
+    }
+
+    it('answers with the response to the request', () => {
+      expect(sendRequest(beforeScriptedAction(), submit('/web'))).toMatchObject({ value: { body: { id: '/web' } } })
+    })
+
+    it('returns the record of the request', () => {
+      const live = beforeScriptedAction()
+      const names = new Map<number, string>()
+      live.watch((piece, i) => names.set(piece.first + i, piece.nameAt(i)))
+      const done = live.perform({ do: 'crashMaster' })
+      expect(done.ok && names.get(done.value.record)).toBe('crashMaster')
+    })
+  })
+
   it('is a scenario: another run of it has the same records', () => {
     const live = session()
     const lines: string[] = []

@@ -15,6 +15,7 @@ import type { Action, FrameworkDocument, ScenarioDocument } from '#model/scenari
 import { readScenario } from '#model/scenario/parse.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { ParseIssue, Scenario } from '#model/scenario/types.ts'
+import { RECORD } from '#model/trace/records.ts'
 import { type LogEntry, storedLength } from './actionLog.ts'
 import { type DocumentChange, SessionDocument, MAX_ADDED_CHARACTERS } from './sessionDocument.ts'
 import { Launches } from './launches.ts'
@@ -189,10 +190,15 @@ export class Session extends LiveRun {
   private commit(action: Action, parsed: readonly Action[], entry: LogEntry = { action }): PerformedAction {
     this.sessionDocument.add(entry)
     for (const part of parsed) this.run.append(part)
-    const recordCountBefore = this.records
+    const actionRecords: number[] = []
+    const stopWatching = this.watch((piece, i) => {
+      if (piece.type[i] === RECORD.action) actionRecords.push(piece.first + i)
+    })
     this.advance(action.atMs)
+    stopWatching()
     this.onAction(action)
-    return { atMs: action.atMs, record: recordCountBefore }
+    // Scripted actions of the same millisecond come first.
+    return { atMs: action.atMs, record: actionRecords.at(-parsed.length) ?? this.records }
   }
 
   private parseAction(action: Action): Result<readonly Action[], Refusal> {
