@@ -4,7 +4,7 @@
  * Each side fact, a detail that is worth a sentence of its own, adds another:
  *
  *     cause       why.Backoff           Its next launch is delayed until 5 s.
- *     variant     why.Backoff.message   It failed: “Command exited”. The next launch is delayed until 5 s.
+ *     variant     why.Backoff.message   A task ended: “Command exited”. The next launch is delayed until 5 s.
  *     side fact   why.gaveUp            BCS has abandoned the launch and will not try again.
  */
 import type { Texts } from '#content/locales/words.ts'

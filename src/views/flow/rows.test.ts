@@ -230,7 +230,7 @@ describe('a crash loop in Flow', () => {
     const repair = { atMs: run.timeOf(historyOf(run).tasks[2].acceptOrdinal) + 20, do: 'repairLaunches' }
     const { rows, labelOf } = flowOf([broken, app, repair])
     expect(kindsOf(rows, 'launch')).toHaveLength(2)
-    expect(labelOf(rows.at(-1))).toBe('/web: still running')
+    expect(labelOf(rows.at(-1))).toBe('/web: lasts longer')
   })
 })
 

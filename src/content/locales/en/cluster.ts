@@ -103,7 +103,7 @@ export default {
   'launch.done': 'Its launch took {time}',
   'launch.underWay': 'Its launch has taken {time} so far',
   'launch.failed': 'Its launch failed after {time}',
-  'phase.backoff': 'Backoff after a failure',
+  'phase.backoff': 'Backoff delay',
   'phase.offer': 'Waiting for an offer',
   'phase.sending': 'Sending to the agent',
   'phase.pulling': 'Pulling the image',

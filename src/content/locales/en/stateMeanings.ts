@@ -142,7 +142,7 @@ export default {
   'marathon/instance Unknown': 'The master does not know its task.',
   'marathon/instance Expunged': 'Marathon has deleted it from its store.',
   'marathon/launcher idle': 'No instance of this app is waiting for an offer.',
-  'marathon/launcher backingOff': 'Launches are delayed after a failure.',
+  'marathon/launcher backingOff': 'Launches are delayed after a task has failed or finished.',
   'marathon/launcher matching': 'It checks each offer against the waiting instances.',
   'marathon/launcher removed': 'The app was deleted.',
   'marathon/deployment planned': 'It is planned, but has not begun.',

@@ -97,7 +97,7 @@ export default {
   'launch.done': '启动用时 {time}',
   'launch.underWay': '启动至今已用 {time}',
   'launch.failed': '启动在 {time} 后失败',
-  'phase.backoff': '失败后退避',
+  'phase.backoff': '退避延迟',
   'phase.offer': '等待邀约',
   'phase.sending': '发往代理节点',
   'phase.pulling': '拉取镜像',

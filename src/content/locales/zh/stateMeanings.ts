@@ -139,7 +139,7 @@ export default {
   'marathon/instance Unknown': '管理节点不知道它的任务。',
   'marathon/instance Expunged': 'Marathon 已把它从存储中删除。',
   'marathon/launcher idle': '此应用没有等待邀约的实例。',
-  'marathon/launcher backingOff': '有实例在等待，但因先前的失败而暂缓启动。',
+  'marathon/launcher backingOff': '有实例在等待，但因先前有任务失败或自行结束而暂缓启动。',
   'marathon/launcher matching': '正在用每份邀约匹配等待中的实例。',
   'marathon/launcher removed': '应用已被删除。',
   'marathon/deployment planned': '已计划，但尚未开始。',
