@@ -7,7 +7,7 @@ export interface GivenAnswer {
   readonly isJudged: boolean
   /** Set if the learner saw the outcome before answering. Such an answer scores no point. */
   readonly isLate?: true
-  /** Set if an earlier release stored only that the question was answered. `index` is then null. */
+  /** Set if an earlier release did not store the answer (`index` is null), or asked another question at this part. */
   readonly isUnknown?: true
 }
 
@@ -29,6 +29,10 @@ export function countedAnswers(earlier: GivenAnswers = {}, later: GivenAnswers =
 
 export function isAnswered(answer: GivenAnswer | undefined): boolean {
   return answer !== undefined && (answer.index !== null || answer.isUnknown === true)
+}
+
+export function isScoreUnknown(answer: GivenAnswer | undefined): boolean {
+  return answer?.isUnknown === true && answer.index === null
 }
 
 /** What is reported to a trainer, over all attempts at a lesson. */

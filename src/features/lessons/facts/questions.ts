@@ -1,7 +1,7 @@
 /** The questions of a lesson: where each is judged, and how the learner did. Parts are given by their index. */
 import { makeRng, shuffle } from '#base/rng.ts'
 import type { Answer, Lesson, Question } from '#model/lesson/document.ts'
-import type { GivenAnswers } from '#model/lesson/givenAnswers.ts'
+import { type GivenAnswers, isScoreUnknown } from '#model/lesson/givenAnswers.ts'
 
 /**
  * The later part that judges the prediction of `part`. Null if the question is judged in its own part: it is no
@@ -49,7 +49,7 @@ export interface Score {
 
 /** Leaves out the questions whose first answer is unknown. */
 export function scoreOf(lesson: Lesson, given: GivenAnswers): Score {
-  const parts = scoredParts(lesson).filter((part) => !given[part]?.isUnknown)
+  const parts = scoredParts(lesson).filter((part) => !isScoreUnknown(given[part]))
   const chosen = (part: number) => lesson.parts[part]?.question?.answers?.[given[part]?.index ?? -1]
   return {
     total: parts.length,

@@ -25,7 +25,7 @@ function markOf(question: Question, answer: Answer | undefined, given?: GivenAns
 export function questionResults({ parts }: Lesson, given: GivenAnswers): readonly QuestionResult[] {
   return parts.flatMap(({ question }, part) => {
     if (!question?.answers?.length) return []
-    const answer = question.answers[given[part]?.index ?? -1]
+    const answer = given[part]?.isUnknown ? undefined : question.answers[given[part]?.index ?? -1]
     return { part, question, answer, mark: markOf(question, answer, given[part]) }
   })
 }

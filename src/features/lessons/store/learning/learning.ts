@@ -53,11 +53,11 @@ function toCount(value: unknown): number {
 
 function sanitizeEntries<T>(
   value: unknown,
-  sanitizeEntry: (entry: Readonly<Record<string, unknown>>) => T,
+  sanitizeEntry: (entry: Readonly<Record<string, unknown>>, id: string) => T,
 ): Record<string, T> {
   const entries = Object.entries(asObject(value) ?? {}).slice(0, MAX_ENTRIES)
   return Object.fromEntries(
-    entries.flatMap(([id, entry]) => (isValidId(id) && isPlainObject(entry) ? [[id, sanitizeEntry(entry)]] : [])),
+    entries.flatMap(([id, entry]) => (isValidId(id) && isPlainObject(entry) ? [[id, sanitizeEntry(entry, id)]] : [])),
   )
 }
 
@@ -91,15 +91,30 @@ function sanitizeFirstAnswers({ firstAnswers, answers, answered }: Readonly<Reco
   return { ...known, ...Object.fromEntries(unknown) }
 }
 
-function sanitizeRecord(record: Readonly<Record<string, unknown>>): LessonRecord {
-  const { reached, done, run, answers, solvedGoals } = record
-  const firstAnswers = sanitizeFirstAnswers(record)
+/** By lesson, the part whose question 1.13 replaced. Its right answer has kept its index. */
+const REPLACED_QUESTIONS = new Map([
+  ['twelve-steps', 13],
+  ['duplicate', 1],
+])
+
+function sanitizeRecord(record: Readonly<Record<string, unknown>>, id: string): LessonRecord {
+  const { reached, done, run, solvedGoals } = record
+  const firstAnswers = { ...sanitizeFirstAnswers(record) }
+  const answers = { ...sanitizeAnswers(record['answers']) }
+  // Only earlier releases wrote `answered`. Their answer keeps its score, but is not one of the new question's.
+  const replaced = 'answered' in record ? REPLACED_QUESTIONS.get(id) : undefined
+  if (replaced !== undefined) {
+    const old = firstAnswers[replaced]
+    if (old && isAnswered(old)) firstAnswers[replaced] = { ...old, isJudged: true, isUnknown: true }
+    else delete firstAnswers[replaced]
+    delete answers[replaced]
+  }
   const goals = Object.entries(asObject(solvedGoals) ?? {}).slice(0, MAX_ENTRIES)
   return {
     reached: toCount(reached),
     done: done === true,
     ...(typeof run === 'string' && isValidId(run) && { run }),
-    ...(isPlainObject(answers) && { answers: sanitizeAnswers(answers) }),
+    ...(isPlainObject(record['answers']) && { answers }),
     ...(Object.keys(firstAnswers).length > 0 && { firstAnswers }),
     ...(goals.length > 0 && { solvedGoals: Object.fromEntries(goals.map(([part, is]) => [part, is === true])) }),
   }

@@ -1,5 +1,5 @@
 /** Merges a learner's progress (lesson steps reached, quiz results) from two browser tabs, or a file and a tab. */
-import { countedAnswer, type GivenAnswer, isAnswered } from '#model/lesson/givenAnswers.ts'
+import { countedAnswer, type GivenAnswer, isAnswered, isScoreUnknown } from '#model/lesson/givenAnswers.ts'
 import type { Learning, LessonRecord } from './learning.ts'
 
 type Lessons = Learning['lessons']
@@ -23,6 +23,7 @@ function further(a: LessonRecord, b: LessonRecord): LessonRecord {
 
 /** Neither is known to be older, except that a judged answer must not give way to an open guess or a skip. */
 function firstOf(a: GivenAnswer, b: GivenAnswer): GivenAnswer {
+  if (isScoreUnknown(a) && b.isJudged && b.index !== null) return b
   return a.isJudged && isAnswered(a) ? a : countedAnswer(b, a)
 }
 

@@ -19,11 +19,12 @@ export function isListed({ id }: Lesson): boolean {
   return LESSONS.some((listed) => listed.id === id)
 }
 
-/** The key of a lesson's record. A trainer's lesson has no id, and counts as another one if its questions are edited. */
+/** The key of a lesson's record. A trainer's lesson has no id, and is another one with other questions or goals. */
 export function recordKeyOf({ id, title, parts }: Lesson): string {
   if (id !== undefined) return id
   const questions = parts.map(({ question }) => [question?.text, question?.answers?.map(({ text }) => text)])
-  return `shared-${hashText(JSON.stringify([title, questions]))}`
+  const goals = parts.map(({ goal }) => [goal?.conditions, goal?.rules])
+  return `shared-${hashText(JSON.stringify([title, questions, goals]))}`
 }
 
 /**

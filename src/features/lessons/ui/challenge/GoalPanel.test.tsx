@@ -1,9 +1,11 @@
 // @vitest-environment happy-dom
 import { CHALLENGES } from '#features/lessons/content/gallery/lessons.ts'
 import { askJudge, fixAt, GOAL, GOAL_LESSON } from '#features/lessons/store/learning/goalLesson.fixture.ts'
+import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
 import { pressNext } from '#features/lessons/store/learning/lessonNext.ts'
 import { beginLesson } from '#features/lessons/store/learning/lessonOpening.ts'
 import { renderInApp } from '#ui/render.fixture.tsx'
+import { useOpenPanels } from '#ui/widgets/context.ts'
 import { act, screen, waitFor } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import { GoalPanel } from './GoalPanel.tsx'
@@ -59,6 +61,37 @@ it('says what it counts, and drops the rules once the goal is solved', async () 
   await until(() => screen.getByText('Solved'))
   expect(screen.queryByRole('button', { name: '3 rules' })).toBeNull()
   expect(listedRules()).toEqual([])
+})
+
+it('names the later action that an earlier one has replaced, and can keep it', async () => {
+  const { app, user, until, add, branch } = await openGoal()
+  app.intents.setSettings({ reducedMotion: true })
+  const scale = { do: 'scaleApp', framework: 'marathon', app: '/web', force: true }
+  add({ ...scale, atMs: 20_000, instances: 2 })
+  // The card plays to the attempt’s result.
+  await until(() => expect(app.store.getState().cursor.at).toBeGreaterThan(20_000))
+  await until(() => expect(document.querySelector('[data-outcome=open]')).not.toBeNull())
+  act(() => app.playback.seekTime(7000))
+  act(() => void app.intents.act({ ...scale, instances: 3 }, 'Earlier'))
+  const counts = () => branch().document.actions.map(({ instances }) => instances)
+  expect(counts()).not.toContain(2)
+  await user.click(await until(() => screen.getByRole('button', { name: 'Keep my later action' })))
+  expect(counts()).toEqual(expect.arrayContaining([2, 3]))
+})
+
+it('does not record a goal that was solved before its card opened, as in somebody else’s link', async () => {
+  localStorage.clear()
+  const lesson = { ...ONE_GOAL, title: 'Received' }
+  const Card = () => (useOpenPanels((open) => open.lesson) ? <GoalPanel lesson={lesson} goal={goal} /> : null)
+  const { app, work } = await renderInApp(<Card />)
+  vi.spyOn(app.workers, 'ask').mockImplementation(askJudge)
+  const solved = { ...lesson.scenario, actions: [...lesson.scenario.actions, fixAt(7000)] }
+  act(() => {
+    app.intents.openDocument(solved, { name: '', base: null })
+    beginLesson(app, lesson, { keepWorkspace: true })
+  })
+  await waitFor(() => (act(work), screen.getByText('Solved')))
+  expect(learnerProgressStore(app).getState().lessons).toEqual({})
 })
 
 it('says that Next has skipped a goal that is not reached', async () => {

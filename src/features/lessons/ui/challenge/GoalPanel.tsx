@@ -14,9 +14,10 @@ import { currentBranch } from '#store/session/session.ts'
 import { canUndoOrRedo } from '#store/session/undo.ts'
 import { type ReactNode, type Ref, useEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
+import { LeftOutActions } from '#ui/editing/LeftOutActions.tsx'
 import { Button, CommandButton } from '#ui/widgets/Button.tsx'
 import { Icon } from '#ui/widgets/Icon.tsx'
-import { useApp, useSession, useWords } from '#ui/widgets/context.ts'
+import { useApp, useBranch, useSession, useWords } from '#ui/widgets/context.ts'
 import { useScrollIntoView } from '#ui/widgets/useScrollIntoView.ts'
 import { CourseResult } from '../lessons/CourseResult.tsx'
 import { useShownPartTexts } from '../lessons/useLesson.ts'
@@ -179,6 +180,12 @@ function AttemptButtons(): ReactNode {
   )
 }
 
+/** An attempt replaces the learner's later actions, although a solution may need them too. */
+function ReplacedActions(): ReactNode {
+  const actions = useBranch(({ leftOut, undo }) => (undo.length === 0 ? leftOut : undefined))
+  return actions?.length ? <LeftOutActions actions={actions} /> : null
+}
+
 interface GoalPanelProps extends GoalProps {
   /** The text of the lesson page that sets the goal. */
   readonly children: ReactNode
@@ -222,6 +229,7 @@ export function GoalPanel({ lesson, goal, children, helpSlot }: GoalPanelProps):
           outcome={outcome}
           text={result.isPlaying ? t('goal.playing') : (failed?.text ?? sampleStatus)}
         />
+        {outcome === 'open' ? <ReplacedActions /> : null}
         {isSolved && lesson.id === COURSE.at(-1) ? <CourseResult /> : null}
         {isSolved ? <Debrief lesson={lesson} goal={goal} /> : null}
         <Checklist goal={goal} verdict={verdict} isSolved={isSolved} />

@@ -47,11 +47,11 @@ export function useAttempt(lesson: Lesson, goal: Goal): Attempt {
     // Only built-in challenges, with an id and a difficulty, are saved. Each has one part, so part 0 completes it.
     if (isSolvedByUser && lesson.difficulty) saveProgress(learnerProgressStore(app), lesson, 0)
   }, [app, lesson, isSolvedByUser])
-  const isJudged = attempt.verdict !== null
+  const isOwnVerdict = attempt.verdict !== null && isSolved === isSolvedByUser
   useEffect(() => {
-    if (!isJudged || lesson.difficulty || app.panels.getState().editor !== null) return
+    if (!isOwnVerdict || lesson.difficulty || app.panels.getState().editor !== null) return
     const part = lesson.parts.findIndex((one) => one.goal === goal)
     saveGoal(learnerProgressStore(app), lesson, part, isSolved)
-  }, [app, lesson, goal, isJudged, isSolved])
+  }, [app, lesson, goal, isOwnVerdict, isSolved])
   return attempt
 }
