@@ -17,7 +17,6 @@ import { LiveDiagram } from '../diagram/LiveDiagram.tsx'
 import { cardPitch, DEFAULT_CARD, LOWEST_CARD } from '../panels/inspect/cluster/cardShapes.ts'
 import { Cluster } from '../panels/inspect/cluster/Cluster.tsx'
 import { ClusterStrip } from '../panels/inspect/cluster/ClusterStrip.tsx'
-import { DockedPanel } from '../shell/lazyComponents.tsx'
 import { ScreenReaderAnnouncer } from '../shell/Speaker.tsx'
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
@@ -40,6 +39,7 @@ import { FixesSlot } from './FixesSlot.tsx'
 import { WholeDiagram } from './WholeDiagram.tsx'
 
 const Strips = lazilyWithoutTexts(async () => (await import('../panels/inspect/machine/Strips.tsx')).Strips)
+const AllMachines = lazily(async () => (await import('./AllMachines.tsx')).AllMachines)
 const Shares = lazily(async () => (await import('../panels/inspect/drf/FairShares.tsx')).QuotedShares)
 
 /** Up to this height every host has a card with its reason. More hosts become tiles. */
@@ -114,12 +114,7 @@ function useShowsAllMachines(): boolean {
 
 function Figure({ moment, mode }: { readonly moment: Moment; readonly mode: Mode }): ReactNode {
   const isChanged = useSession(isExperiment)
-  if (useShowsAllMachines())
-    return (
-      <div className={styles.machines}>
-        <DockedPanel tab="machine" />
-      </div>
-    )
+  if (useShowsAllMachines()) return <AllMachines fallback={<div className={styles.machines} />} />
   if (mode === 'rest' && isChanged) return <ChangedFigure contentKey={`${moment.now.ordinal}`} />
   return mode === 'rest' && isWait(moment) ? <Hosts /> : <DiagramWithPanel moment={moment} mode={mode} />
 }

@@ -69,7 +69,7 @@ describe('the reader’s page', { tags: 'long' }, () => {
     const { user } = await read(MACHINES)
     expect(textOf('[data-launch-steps] [aria-current]')).toMatch(/^4 /)
     expect(screen.getAllByText('done before')).toHaveLength(3)
-    expect(screen.queryByRole('tab')).toBeNull()
+    expect(screen.queryByRole('toolbar')).toBeNull()
     await user.click(await screen.findByRole('button', { name: /^All/ }))
     expect(await screen.findByRole('toolbar')).toBeDefined()
   })
