@@ -2,7 +2,15 @@
 import type { TraceMoment } from '#facts/trace/moment.ts'
 import type { Result } from '#narration/result/types.ts'
 import { isAtSharedMoment } from '#store/links/arrival.ts'
-import { type CSSProperties, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react'
+import {
+  type CSSProperties,
+  type ReactNode,
+  type RefObject,
+  useDeferredValue,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react'
 import { Progress } from '../shell/Progress.tsx'
 import { useSession, useWords } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
@@ -103,6 +111,9 @@ export function Sections(props: SectionsProps): ReactNode {
   const { mode = 'rest', headline, answer, controls, figure, described, children } = props
   const { t } = useWords('overview')
   const title = useTitle()
+  // The code of the lower sections loads and runs only after the figure.
+  const isFigureDrawn = useDeferredValue(true, false)
+  const rest = described ? <NextQuestions {...described} below={<Setup />} /> : <Setup />
   const answerElement = useRef<HTMLElement>(null)
   const figureElement = useRef<HTMLDivElement>(null)
   const style = { '--figure-top': `${useTop(figureElement, answerElement)}px` } as CSSProperties
@@ -130,7 +141,7 @@ export function Sections(props: SectionsProps): ReactNode {
       </div>
       <div className={styles.more}>
         {children}
-        {described ? <NextQuestions {...described} below={<Setup />} /> : <Setup />}
+        {isFigureDrawn ? rest : null}
       </div>
     </div>
   )
