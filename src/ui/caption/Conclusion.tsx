@@ -7,15 +7,29 @@ import { Button } from '../widgets/Button.tsx'
 import { useApp, useWords } from '../widgets/context.ts'
 import styles from './caption.module.css'
 import { CaptionText } from './CaptionText.tsx'
+import { WithTerms } from './WithTerms.tsx'
 
-export function Conclusion({ id }: { readonly id: string }): ReactNode {
+interface ConclusionProps {
+  readonly id: string
+  /** For a page that shows the result's headline instead. */
+  readonly hidesHeadline?: boolean
+}
+
+export function Conclusion({ id, hidesHeadline = false }: ConclusionProps): ReactNode {
   const app = useApp()
   const { t, lang } = useWords('examples')
   const conclusion = CONCLUSIONS[id]
   if (!conclusion) return null
+  const text = translatedText(conclusion, lang)
   return (
     <>
-      <CaptionText headline={t('showed')} text={translatedText(conclusion, lang)} />
+      {hidesHeadline ? (
+        <p>
+          <WithTerms text={text} />
+        </p>
+      ) : (
+        <CaptionText headline={t('showed')} text={text} />
+      )}
       <Button
         variant="link"
         className={styles.link}

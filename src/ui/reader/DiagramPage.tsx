@@ -12,7 +12,6 @@ import { machineChoice } from '#store/session/machineChoice.ts'
 import { hasRivals } from '#store/session/scenarioFacts.ts'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
-import { MomentText } from '../caption/MomentText.tsx'
 import { LiveDiagram } from '../diagram/LiveDiagram.tsx'
 import { cardPitch, DEFAULT_CARD, LOWEST_CARD } from '../panels/inspect/cluster/cardShapes.ts'
 import { Cluster } from '../panels/inspect/cluster/Cluster.tsx'
@@ -22,6 +21,7 @@ import { Button } from '../widgets/Button.tsx'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
 import { lazily, lazilyWithoutTexts } from '../widgets/lazily.tsx'
 import { useMoment } from '../widgets/useMoment.ts'
+import { Answer } from './Answer.tsx'
 import { BeforeAndAfter } from './BeforeAndAfter.tsx'
 import {
   ReplayBar,
@@ -61,7 +61,7 @@ function Hosts(): ReactNode {
   const pitch = count > MAX_TALL_CARDS ? cardPitch(LOWEST_CARD) + 16 : cardPitch(DEFAULT_CARD) + 8
   return (
     <div className={styles.card} data-hosts>
-      <Cluster room={Math.min(MAX_HOSTS_PX, (count + 1) * pitch + AROUND_CARDS_PX)} />
+      <Cluster room={Math.min(MAX_HOSTS_PX, (count + 1) * pitch + AROUND_CARDS_PX)} hidesCpuTotal />
     </div>
   )
 }
@@ -92,7 +92,7 @@ function DiagramWithPanel({ moment, mode }: { readonly moment: Moment; readonly 
       <Diagram contentKey={mode === 'rest' ? `${moment.now.ordinal}` : null} />
       {panel ? (
         <div className={styles.panel} data-panel={panel}>
-          {panel === 'machines' ? <Strips /> : <Shares isBrief />}
+          {panel === 'machines' ? <Strips /> : <Shares isBrief dividesAlike />}
         </div>
       ) : null}
     </div>
@@ -149,7 +149,7 @@ export function DiagramPage(): ReactNode {
     <>
       <ReplayedHeadline headline={headline} title={title} />
       <div aria-live="polite" aria-atomic={!isReplaying}>
-        <MomentText moment={moment} isPast />
+        <Answer {...{ moment, described }} />
       </div>
       {described ? <FixesSlot {...described} /> : null}
       {mode === 'steps' ? <LaunchSteps moment={moment} isCompact /> : null}

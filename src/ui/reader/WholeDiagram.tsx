@@ -8,6 +8,8 @@ import styles from './reader.module.css'
 
 /** Each press of "Show more" allows as much again. */
 const MAX_HEIGHT_PX = 1100
+/** A diagram that grows on request begins with about one screen of a phone. */
+const FIRST_HEIGHT_PX = 560
 
 interface WholeDiagramProps {
   /** The sheet starts at its least height again when this changes. With null it does not grow. */
@@ -21,7 +23,7 @@ export function WholeDiagram({ contentKey, growsOnRequest = false, children }: W
   const sheet = useRef<HTMLDivElement>(null)
   const key = `${contentKey} ${useSize(sheet).width}`
   const [neededPx = 0, setNeededPx] = useKeyedState<number>(key)
-  const [limitPx = growsOnRequest ? 0 : MAX_HEIGHT_PX, setLimitPx] = useKeyedState<number>(key)
+  const [limitPx = growsOnRequest ? FIRST_HEIGHT_PX : MAX_HEIGHT_PX, setLimitPx] = useKeyedState<number>(key)
   const grows = contentKey !== null
   // A diagram shows more where it has more room, so a sheet that also shrank would never come to rest.
   useLayoutEffect(() => {

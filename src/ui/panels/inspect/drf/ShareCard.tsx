@@ -22,6 +22,8 @@ export interface OrderView {
   readonly words: DrfWords
   /** A brief card has only the dominant resource, and a division only by a weight other than 1. */
   readonly isBrief: boolean
+  /** Whether a brief card also has a division by 1. */
+  readonly dividesByOne: boolean
   /** Whether every resource has a bar, so that the cards keep their height while the dominant one changes. */
   readonly showsAllResources: boolean
   /** The decimals of every share; by default only a small share has one. */
@@ -158,7 +160,7 @@ export function ShareCard(props: CardProps): ReactNode {
       {drawn.map((amount) => (
         <ResourceRow key={amount.resource} view={view} entry={entry} amount={amount} />
       ))}
-      {view.isBrief && role.weight === 1 ? null : <Division {...props} role={role} />}
+      {view.isBrief && role.weight === 1 && !view.dividesByOne ? null : <Division {...props} role={role} />}
       {notes.map((note) => (
         <p key={note}>{note}</p>
       ))}
