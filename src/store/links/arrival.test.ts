@@ -1,5 +1,5 @@
 import { withIntro } from '#model/link/intro.ts'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { markImported } from '../session/branches.ts'
 import { currentBranch } from '../session/session.ts'
 import { isAtSharedMoment, isExperiment, isReading, isReceivedRun } from './arrival.ts'
@@ -59,6 +59,25 @@ describe('the reader’s page', { tags: 'long' }, () => {
       await open(link)
       expect(isReading(session())).toBe(false)
     }
+  })
+
+  it('shows the words of a link that a script loads, and the lab for a link without words', async () => {
+    const [first, other] = ['#/s/first-app?v=1&at=240', '#/s/docker-app?v=1&at=40']
+    const { app, work, session } = await recipientOf(withIntro(first, { note: 'Look' }))
+    const noteAfter = async (link: string) => {
+      const loading = vi.fn<() => void>()
+      void app.page.load(link).then(loading)
+      await vi.waitFor(() => {
+        work()
+        expect(loading).toHaveBeenCalled()
+      }, 60_000)
+      return isReading(session()) ? session().arrival?.note : null
+    }
+    expect(await noteAfter(withIntro(first, { note: 'Same run' }))).toBe('Same run')
+    expect(await noteAfter(withIntro(other, { note: 'Other run' }))).toBe('Other run')
+    expect(await noteAfter(other)).toBeNull()
+    // A script that drives the lab stays in it.
+    expect(await noteAfter(withIntro(first, { note: 'Look' }))).toBeNull()
   })
 
   it('reports a damaged note', async () => {

@@ -167,9 +167,14 @@ export async function linkOf(
  * a redacted link also refers to the stored original. A run without a link is addressed by its id in the browser's
  * storage. An embedded page then gets null and keeps its address.
  */
-export async function addressBarFragment(session: Session, lesson: PlayingLesson = null): Promise<string | null> {
-  // Only a shared link is a reply, with the version that was received.
-  const link = staysOutOfAddress(session, lesson) ? null : await linkOf({ ...session, isReceived: false }, lesson)
+export async function addressBarFragment(
+  session: Session,
+  lesson: PlayingLesson = null,
+  earlier?: ScenarioDocument,
+): Promise<string | null> {
+  // The user's own changes make a reply only in a shared link. `earlier` is that of a reply which the user is reading.
+  const addressed = { ...session, isReceived: earlier !== undefined, opened: earlier }
+  const link = staysOutOfAddress(session, lesson) ? null : await linkOf(addressed, lesson)
   if (link === null) return session.embed ? null : workspaceAddressOf(session)
   return isPrivate(session) ? withReference(link, session) : link
 }

@@ -5,7 +5,7 @@ import { answerInThisThread } from '#store/playback/watching.fixture.ts'
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { renderInApp } from '../render.fixture.tsx'
-import { MACHINES, OUTAGE, WAIT, WHAT_IF } from './links.fixture.ts'
+import { MACHINES, OUTAGE, TWELVE_APPS, WAIT, WHAT_IF } from './links.fixture.ts'
 import { Reader } from './Reader.tsx'
 
 const WORDS = { title: 'What happened?', note: '<b>Look</b>' }
@@ -72,6 +72,18 @@ describe('the reader’s page', { tags: 'long' }, () => {
     expect(screen.queryByRole('toolbar')).toBeNull()
     await user.click(await screen.findByRole('button', { name: /^All/ }))
     expect(await screen.findByRole('toolbar')).toBeDefined()
+  })
+
+  it('heads the conclusion of a built-in launch with its result and phases', async () => {
+    const { shows } = await read('#/s/docker-app?v=1&at=435&t=13000&n=until&view=overview')
+    await shows('[data-caption] h2', /^\/web is running after/)
+    expect(textOf('[data-phases]')).toContain('pulling the image')
+    await shows('[data-caption]', 'Show me where')
+  })
+
+  it('counts the apps that an outage has hit', async () => {
+    const { shows } = await read(TWELVE_APPS)
+    await shows('[data-affected-apps]', '6 of 12 apps were down or degraded.')
   })
 
   it('replaces the headline that a link claims by What if’s own conclusion', async () => {

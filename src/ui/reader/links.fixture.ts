@@ -9,3 +9,6 @@ export const OUTAGE =
 export const WHAT_IF = `${OUTAGE}&sel=what-if:missedPings@3`
 /** Step 4 of a launch, with the state machines open. */
 export const MACHINES = '#/s/docker-app?v=1&at=435&t=13000&n=until&panel=machines&view=overview&sel=ev:162.step'
+/** A host loses power, on which 6 of 12 apps have instances. */
+export const TWELVE_APPS =
+  '#/d/pZXPcsIgEMbfZc-0hmit4qkP0OkDdHoguCpjgJQ_enDy7oVEO_EYOCU7Wb7f8kF2b3BB66TRwCgBfkTtHbDvG8g9sDEGAsKE-GRrAhadCVZgTALRBcc2O4WKbei2hv6HwMFyhVdjz6PKWeqko7jl_hQhZNT9j9MSLnzkj_ncf8aXt6qqCOxNzHShUdJ_dB1MtJ8VefzI7gUvrtikelUKXhcO7QVTHCsdNhhrjfK0jnVo57keNkL7njzQ63w07-RsdD1Bv-ejHXIrTrPpywl9k09vZNtKfSzyfZuPF9z6IuNpVXDowZf5Tmk-XHHZFrlO63y4VLE7uDLjl_l4i52xfj7_yftVPv83YMAy8wvanODiNJ_-5H1Jp9srqYucX01-uc5c0X4dDnCfP4-580KH8RAnj2zTmnRXq6r_Aw?v=1&at=7652&t=200000&n=until&view=overview'
