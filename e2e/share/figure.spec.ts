@@ -139,7 +139,7 @@ test('a comparison is exported with both runs, and its link fits a phone', async
     for (const part of ['an operator drains agent-1', 'the host dies', '5 of 5 pings missed'])
       expect(text).toContain(part)
 
-  // Its cluster keeps a margin, and a phone shows the whole explanation below a note.
+  // Its cluster keeps a margin, and a phone unfolds the whole explanation below a note.
   await page.keyboard.press('Escape')
   await page
     .getByRole('button', { name: /^Cluster of/ })
@@ -155,6 +155,7 @@ test('a comparison is exported with both runs, and its link fits a phone', async
 
   const phone = await (await browser.newContext({ viewport: PHONE, hasTouch: true })).newPage()
   await phone.goto(await field.inputValue())
+  await phone.getByText('What changed, and why it matters').click()
   await expect(phone.locator('[data-cause]').last()).toBeInViewport({ ratio: 0.99 })
   await phone.context().close()
 })
