@@ -1,5 +1,5 @@
-/** The most that a PNG palette holds. */
-const COLOUR_COUNT = 256
+/** Enough for the flat interface. The 256 that a PNG palette holds make a file a quarter larger. */
+const COLOUR_COUNT = 64
 
 const rgbOf = (pixel) => [pixel >> 16, (pixel >> 8) & 255, pixel & 255]
 
