@@ -93,7 +93,7 @@ it.each([
   ['restart-after-teardown', 'Meanwhile: /db: down for 16 s so far /web: down for 5 s so far'],
   ['rack-outage-beside-surplus', '/web: was degraded for 120 s'],
   ['shutdown-during-backoff', '/db is running again 1 instance on agent-1. Meanwhile: /db: was down for 3 s'],
-  ['rack-restart-in-crash-loop', '/db is still down Since /db was updated'],
+  ['rack-restart-in-crash-loop', '/db is still down. Since /db was updated'],
   ['expunged-duplicate', '/web: kept running for 22 s after it was stopped'],
   ['drain-without-marathon', 'Meanwhile: /pair: down for 12 s so far'],
   ['update-after-failures', 'An earlier change had left /web short of instances.'],
