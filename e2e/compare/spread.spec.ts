@@ -48,7 +48,7 @@ for (const [name, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE }))
 
       await choose('Compare with before')
       await expect(compare.outcomes.getByRole('heading')).toHaveText(
-        /, \/web is never down; in “Before”, it is down for [\d.]+\ss$/,
+        /, \/web is never down, but degraded for [\d.]+\ss; in “Before”, it is down for [\d.]+\ss$/,
       )
       const figures = compare.outcomes.locator('[data-figures="/web"]')
       const cellsOf = (label: string) => figures.filter({ hasText: label }).getByRole('definition')

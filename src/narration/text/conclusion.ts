@@ -17,6 +17,13 @@ export function findingText(words: Words, name: string, { kind, value = '', para
   return words.with('compare').maybe(`finding.${kind}`, { name, value, count, ...params }, '')
 }
 
+/** "Is never down" alone would make a run that lost some instances sound harmless. */
+export function withDegradation(finding: Finding, degradation: Finding | undefined): Finding {
+  if (finding.kind !== 'neverDown') return finding
+  if (degradation?.kind === 'degraded') return { ...degradation, kind: 'onlyDegraded' }
+  return degradation?.kind === 'stillDegraded' ? degradation : finding
+}
+
 /** `otherRun` introduces the second finding: "with 5 pings", "in “Before”". */
 export function twoFindingsText(words: Words, name: string, one: Finding, other: Finding, otherRun: string): string {
   const { t } = words.with('compare')

@@ -4,7 +4,7 @@ import { compareService } from '#facts/history/serviceDifference.ts'
 import type { Outcome } from '#features/whatIf/model/trial.ts'
 import type { Plan } from '#features/whatIf/narration/plan.ts'
 import type { SettingValue } from '#model/settings/types.ts'
-import { contrastText, findingText, twoFindingsText } from '#narration/text/conclusion.ts'
+import { contrastText, findingText, twoFindingsText, withDegradation } from '#narration/text/conclusion.ts'
 import { sort } from 'd3'
 import { type Column, columnOf, columnsOf, outageColumn } from './figures.ts'
 import { namedValueText, valueText, type WhatIfWords } from './wording.ts'
@@ -31,8 +31,17 @@ function mainFigure(words: WhatIfWords, plan: Plan, one: Outcome, other: Outcome
     other: cellOf(other).finding,
   }))
   const differing = figures.find((figure) => !sameJson(figure.one, figure.other))
-  const figure = differing ?? figures.find(({ isTrouble }) => isTrouble) ?? figures[0]
-  return figure && { ...figure, differs: differing !== undefined }
+  if (differing) {
+    const degraded = columnOf(words, plan, 'short')
+    return {
+      name: differing.name,
+      one: withDegradation(differing.one, degraded?.cellOf(one).finding),
+      other: withDegradation(differing.other, degraded?.cellOf(other).finding),
+      differs: true,
+    }
+  }
+  const figure = figures.find(({ isTrouble }) => isTrouble) ?? figures[0]
+  return figure && { ...figure, differs: false }
 }
 
 function withValueText(words: WhatIfWords, { setting }: Plan, value: SettingValue): string {
