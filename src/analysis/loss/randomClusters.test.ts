@@ -7,8 +7,9 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { simulate } from '#sim/simulate.ts'
 import { expect, it } from 'vitest'
 import { launchIn } from './ask.fixture.ts'
+import { seedCount } from '#verification/truth/seeds.fixture.ts'
 
-const SEEDS = 6
+const SEEDS = seedCount(2, { nightly: 6 })
 /** The agent's retry of an update is a constant in Mesos. */
 const TIMERS: readonly RepairKind[] = [
   'launchTimeout',

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { scanOf } from '../chapters/overview.ts'
 import { act, compete } from './contest.fixture.ts'
 import { contestOf } from './contest.ts'
+import { seedCount } from '#verification/truth/seeds.fixture.ts'
 
 const CLUSTERS = {
   'three equal agents': range(3).map(() => [4, 4096]),
@@ -37,10 +38,13 @@ function checkedMean({ trace, scenario, at: toMs, chapter, result, rowsPlayed, i
 }
 
 describe.each(Object.entries(CLUSTERS))('a contest on %s', (_, sizes) => {
-  it.each(range(1, 21))('tilts with a weight of 3, and states the split of the trace: seed %i', (seed) => {
-    const even = compete(sizes, seed)
-    const tilted = act(even, { do: 'setWeight', role: 'builds', weight: 3 })
-    expect(checkedMean(tilted)).toBeGreaterThan(checkedMean(even))
-    expect(tilted.result.splits[0].parts).toEqual(even.result.splits[0].parts)
-  })
+  it.each(range(1, 1 + seedCount(4, { nightly: 20 })))(
+    'tilts with a weight of 3, and states the split of the trace: seed %i',
+    (seed) => {
+      const even = compete(sizes, seed)
+      const tilted = act(even, { do: 'setWeight', role: 'builds', weight: 3 })
+      expect(checkedMean(tilted)).toBeGreaterThan(checkedMean(even))
+      expect(tilted.result.splits[0].parts).toEqual(even.result.splits[0].parts)
+    },
+  )
 })

@@ -6,7 +6,7 @@ import { historyOf } from '#facts/history/history.ts'
 import { judge, verdictOf } from './blame.fixture.ts'
 import { pauseAfter, resultOfCase } from './result.fixture.ts'
 import { submissionOrders } from './submissions.fixture.ts'
-import { HAS_DEFAULT_SEEDS, seeds } from '#verification/truth/seeds.fixture.ts'
+import { HAS_NIGHTLY_SEEDS, seeds } from '#verification/truth/seeds.fixture.ts'
 import { resultsOfRun } from '#verification/truth/userRun.fixture.ts'
 
 /** The kinds of workload and of overlap in a run. */
@@ -27,7 +27,7 @@ function problemOf(pause, { blamed, misnamed, omitted, unexplained } = judge(pau
   return found.length > 0 ? [...pause.lines, JSON.stringify(Object.fromEntries(found))].join('\n') : ''
 }
 
-const SEEDS = seeds(Number(process.env['BLAME_SEEDS'] || 8))
+const SEEDS = process.env['BLAME_SEEDS'] ? seeds(Number(process.env['BLAME_SEEDS'])) : seeds(3, { nightly: 8 })
 const casesBySeed = new Map<number, unknown[]>()
 
 it.for(SEEDS)('each result of seed %i names a cause if it is the only one, and no other', (seed, { task }) => {
@@ -137,7 +137,7 @@ describe.each([
   it.fails('names its cause', () => expect(problemOf(pause, verdict)).toBe(''))
 })
 
-it.runIf(HAS_DEFAULT_SEEDS)('those runs have repairs, overlapping faults and launch faults', () => {
+it.runIf(HAS_NIGHTLY_SEEDS)('those runs have repairs, overlapping faults and launch faults', () => {
   const cases = SEEDS.flatMap((seed) => casesBySeed.get(seed) ?? [...resultsOfRun(seed)].flatMap(casesOf))
   const faults = ['repair', 'two faults on a host', 'failLaunches', 'loseNext', 'drainAgent', 'cutLink']
   expect(cases).toEqual(expect.arrayContaining(['pod', 'process', ...faults]))

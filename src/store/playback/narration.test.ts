@@ -15,6 +15,7 @@ import { play } from './example.ts'
 import { momentOf } from './moment.ts'
 import { playToOutcome } from './outcome.ts'
 import { watching, WORDS } from './watching.fixture.ts'
+import { seedCount } from '#verification/truth/seeds.fixture.ts'
 
 const framework = 'marathon'
 const submit = (id: string, more = {}) => ({
@@ -133,7 +134,7 @@ it.each(EXAMPLES.map(({ id }) => id))('narrates the example %s, and skips to the
   expect(hurried.app.playback.isAutoPaused).toBe(true)
 })
 
-it.each(range(20))('narrates generated run %i from its cause on', async (seed) => {
+it.each(range(seedCount(5, { nightly: 20 })))('narrates generated run %i from its cause on', async (seed) => {
   const rng = makeRng(seed, 'narration')
   const { app, act } = await viewer()
   if (seed % 4 === 0) app.opener.writer.set({ lang: 'zh', words: makeWords('zh', zh) })
@@ -168,29 +169,33 @@ it('narrates the five turns of the example of fair shares with their shares', as
   ])
 })
 
-it.each(range(6))('narrates the turns of generated contest %i in order, or says that it sums them up', async (seed) => {
-  const rng = makeRng(seed, 'contest')
-  const { app, work, watch } = await viewer()
-  const duration = pick(rng, [{}, {}, { runMs: 8000 }])
-  const frameworks = ['a', 'b', 'c']
-    .slice(0, 2 + (seed % 2))
-    .map((id) => team(id, { count: 20, cpus: pick(rng, [1, 2, 3]), mem: pick(rng, [512, 2048, 4096]), ...duration }))
-  const agents = [{ id: 'agent', count: pick(rng, [1, 2]), resources: 'cpus:8;mem:16384' }]
-  const roles = { a: { weight: pick(rng, [1, 1, 2]) } }
-  const document = { version: 1, seed, agents, frameworks, roles, untilMs: 60_000 }
-  expect(app.intents.openDocument(document, { name: '', base: null })).toBe(true)
-  work()
-  playToOutcome(app, { atMs: 0 })
-  const told = (await watch()).shown.filter(({ row }) => row.turnHeadline)
-  const turns = diagramTurns(app)
-  expect(told.length).toBeGreaterThan(2)
-  expect(told.map(({ row }) => row.id)).toEqual(turns.slice(0, told.length).map(({ id }) => id))
-  const singles = told.filter(({ isSummary }) => !isSummary)
-  for (const { text, row } of singles) expect(text).toMatch(new RegExp(`^${row.owner.framework} is .*(%|skipped|only)`))
-  expect(told.slice(singles.length).map(({ text }) => text)).toEqual(
-    singles.length < turns.length ? ['Further turns are fast-forwarded'] : [],
-  )
-})
+it.each(range(seedCount(2, { nightly: 6 })))(
+  'narrates the turns of generated contest %i in order, or says that it sums them up',
+  async (seed) => {
+    const rng = makeRng(seed, 'contest')
+    const { app, work, watch } = await viewer()
+    const duration = pick(rng, [{}, {}, { runMs: 8000 }])
+    const frameworks = ['a', 'b', 'c']
+      .slice(0, 2 + (seed % 2))
+      .map((id) => team(id, { count: 20, cpus: pick(rng, [1, 2, 3]), mem: pick(rng, [512, 2048, 4096]), ...duration }))
+    const agents = [{ id: 'agent', count: pick(rng, [1, 2]), resources: 'cpus:8;mem:16384' }]
+    const roles = { a: { weight: pick(rng, [1, 1, 2]) } }
+    const document = { version: 1, seed, agents, frameworks, roles, untilMs: 60_000 }
+    expect(app.intents.openDocument(document, { name: '', base: null })).toBe(true)
+    work()
+    playToOutcome(app, { atMs: 0 })
+    const told = (await watch()).shown.filter(({ row }) => row.turnHeadline)
+    const turns = diagramTurns(app)
+    expect(told.length).toBeGreaterThan(2)
+    expect(told.map(({ row }) => row.id)).toEqual(turns.slice(0, told.length).map(({ id }) => id))
+    const singles = told.filter(({ isSummary }) => !isSummary)
+    for (const { text, row } of singles)
+      expect(text).toMatch(new RegExp(`^${row.owner.framework} is .*(%|skipped|only)`))
+    expect(told.slice(singles.length).map(({ text }) => text)).toEqual(
+      singles.length < turns.length ? ['Further turns are fast-forwarded'] : [],
+    )
+  },
+)
 
 it('narrates each round of a rolling upgrade', async () => {
   const { app, watch } = await viewer('rolling-upgrade')

@@ -13,6 +13,9 @@ export const HAS_DEFAULT_SEEDS = FIRST_SEED === 1 && !SEEDS
 /** For such a check in a test that runs only some of its seeds before a merge. */
 export const HAS_NIGHTLY_SEEDS = HAS_DEFAULT_SEEDS && Boolean(SOAK)
 
+/** The number of seeds of a test whose seeds are fixed. */
+export const seedCount = (count: number, { nightly }): number => (SOAK ? nightly : count)
+
 /** fast-check wraps the error of a property. */
 const isAssertion = (error): boolean => (error.cause ?? error).name === 'AssertionError'
 

@@ -12,6 +12,7 @@ import { mermaid } from '#narration/text/mermaid.fixture.ts'
 import { figureOf, type RunFigure } from './figure.ts'
 import { figureText, singleFigure } from './figureText.ts'
 import { handoutFigures, wholeRunFigure } from './runFigures.ts'
+import { seedCount } from '#verification/truth/seeds.fixture.ts'
 
 const ARROW = /^ {2}p\d+-+(?:>>|x)p\d+: (.*)$/gm
 const textOf = (figure: RunFigure, format = 'mermaid') => figureText(format, singleFigure(figure), WORDS)
@@ -56,11 +57,14 @@ describe('Mermaid has the labels of the figure in order, each message once, and 
     },
   )
 
-  it.each(Array.from({ length: 20 }, (_, index) => index + 1))('generated run %i', async (seed) => {
-    const moment = endOf(overviewOfRun(userRun(seed).document))
-    await expectRowsOf(figureOf({ moment }, WORDS))
-    await expectRowsOf(figureOf({ moment: atDepth(moment, 1) }, WORDS))
-  })
+  it.each(Array.from({ length: seedCount(5, { nightly: 20 }) }, (_, index) => index + 1))(
+    'generated run %i',
+    async (seed) => {
+      const moment = endOf(overviewOfRun(userRun(seed).document))
+      await expectRowsOf(figureOf({ moment }, WORDS))
+      await expectRowsOf(figureOf({ moment: atDepth(moment, 1) }, WORDS))
+    },
+  )
 })
 
 const WEB = submit(10_000, { id: '/web', instances: 3 })

@@ -9,7 +9,7 @@ import { incidentProblems, momentOfResult, momentOfTime } from './incident.fixtu
 import { brokenLaws, brokenLawsIn } from './laws.fixture.ts'
 import { API, TWO_APP_RUNS, twoApps } from './twoApps.fixture.ts'
 import { generatedRuns } from '#verification/truth/generatedRuns.fixture.ts'
-import { savedRun, seeds } from '#verification/truth/seeds.fixture.ts'
+import { savedRun, seeds, seedCount } from '#verification/truth/seeds.fixture.ts'
 
 const runs = Object.entries(TWO_APP_RUNS).map(([name, document]) => ({
   name,
@@ -37,9 +37,9 @@ function withSeed(document, seed: number) {
 }
 
 const [SEED] = seeds(1)
-const FURTHER_SEEDS = [1, 2, 3, 4, 5].map((k) => SEED + k)
+const FURTHER_SEEDS = [1, 2, 3, 4, 5].slice(0, seedCount(1, { nightly: 5 })).map((k) => SEED + k)
 
-it.each(runs)(`$name obeys the laws with the five seeds after seed ${SEED}`, ({ document }) => {
+it.each(runs)(`$name obeys the laws with the seeds after seed ${SEED}`, ({ document }) => {
   const action = document.actions.at(-1)
   for (const seed of FURTHER_SEEDS) {
     const seeded = { ...withSeed(document, seed), untilMs: action.atMs + 130_000 }
