@@ -130,8 +130,13 @@ const failover = [on(9000, 'crashMaster'), on(10_000, 'crashAgent', { agent: 'ag
 it.each([
   [[submit(2000, { id: '/web', ...check(0) }), failCheck], 60_000, /never kills/, /killed and replaced/],
   [[submit(2000, { id: '/web', ...check(3) }), failCheck], 60_000, /After 4 failures in a row/, /never kills/],
-  [[submit(2000, { id: '/web', cmd: 'exit 1', backoffFactor: 1 })], 20_000, /does not grow/, /multiplies/],
-  [[submit(2000, { id: '/web', cmd: 'exit 1', backoffFactor: 2 })], 20_000, /multiplies .* 2\./, /does not grow/],
+  [[submit(2000, { id: '/web', cmd: 'exit 1', backoffFactor: 1 })], 20_000, /does not grow/, /multiplied/],
+  [
+    [submit(2000, { id: '/web', cmd: 'exit 1', backoffFactor: 2 })],
+    20_000,
+    /multiplied by the app’s backoffFactor, 2,/,
+    /does not grow/,
+  ],
   [failover, 630_000, /A new master waits 10 min/, /pings/],
   [[on(10_000, 'crashAgent', { agent: 'agent-1' })], 110_000, /pings went unanswered/, /A new master/],
 ])('a rule is told only where it holds: %#', (actions, untilMs, told, untold) => {

@@ -52,7 +52,9 @@ const drawOnPhone = (...args) => viewOnPhone(...args).textsOf
 it('a link to the result of an outage shows the last ping on a phone', async () => {
   const app = await pageAt(170_000, [{ atMs: 36_000, do: 'powerOff', agent: 'agent-1' }])
   expect(drawOnPhone(app, 250)('[data-kind=ping]')).toEqual([])
-  app.store.setState((session) => ({ arrival: { headline: '', note: '', place: placeOf(session) } }))
+  app.store.setState((session) => ({
+    arrival: { branch: session.current, comparedWith: session.comparedWith, place: placeOf(session) },
+  }))
   expect(drawOnPhone(app, 250)('[data-kind=ping]')).toContain('ping 5 of 5: no answer')
 })
 

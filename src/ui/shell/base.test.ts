@@ -13,8 +13,12 @@ describe('the shared classes', () => {
   const used = files.flatMap((file) => [
     ...found(read(file), /composes: ([a-z -]+) from global;/g),
     ...found(read(file), /className="([a-z -]+)"/g),
+    ...found(read(file), /className=\{`([a-z-]+) \$\{styles/g),
   ])
-  const styles = (read('ui/shell/base.css') + read('ui/theme/unseen.css')).replaceAll(/\/\*[\s\S]*?\*\/|url\(.*\)/g, '')
+  const styles = ['ui/shell/base.css', 'ui/theme/unseen.css', 'ui/reader/frame.css']
+    .map(read)
+    .join('')
+    .replaceAll(/\/\*[\s\S]*?\*\/|url\(.*\)/g, '')
 
   it('are exactly those that components and modules use', () => {
     expect(new Set(used)).toEqual(new Set(found(styles, /\.([a-z][a-z-]*)/g)))

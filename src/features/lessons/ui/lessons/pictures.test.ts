@@ -7,6 +7,8 @@ import { historyOf } from '#facts/history/history.ts'
 import { workloadsUntil } from '#facts/history/steps.ts'
 import { diagramSubjects } from '#views/subjects/lessonSubject.ts'
 import { DEFAULT_VIEW } from '#facts/settings/view.ts'
+import { filterInstalled } from '#features/lessons/content/lessons/events.ts'
+import { lastRowOf } from '#features/lessons/content/lessons/parts.ts'
 import { LESSONS } from '#features/lessons/content/lessons/index.ts'
 import { outcomeOf, played, scenarioOf } from '#features/lessons/content/lessons/runs.fixture.ts'
 import { subjectsOf } from '#model/lesson/document.ts'
@@ -20,7 +22,11 @@ const words = makeWords('en', await loadDictionary('en'))
 const labelsOf = (rows) => rows.map(({ label }) => label)
 
 /** The diagram of a part, or of one of its answers. Lessons and parts count from 1. */
-async function pictureOf(lessonNumber: number, partNumber: number, { rowsInView = 8, answerIndex = -1 } = {}) {
+async function pictureOf(
+  lessonNumber: number,
+  partNumber: number,
+  { rowsInView = 8, answerIndex = -1, more = [] } = {},
+) {
   const lesson = await LESSONS[lessonNumber - 1].load()
   const run = await played(lesson)
   const part = lesson.parts[partNumber - 1]
@@ -30,7 +36,7 @@ async function pictureOf(lessonNumber: number, partNumber: number, { rowsInView 
   const moment = { trace, scenario: scenarioOf(document), ...stop }
   const model = diagramModelOf(trace, moment.scenario, view, words)
   const shown = { ...moment, model, cursor: stop.ordinal, isOverview: view.figure === 'overview' }
-  const subjects = diagramSubjects(shown, subjectsOf(answer ?? part))
+  const subjects = diagramSubjects(shown, [...more, ...subjectsOf(answer ?? part)])
   const { body, excerpt } = diagramContent({ ...moment, view, subjects, rowsInView }, words.with('overview'))
   const emphasis = emphasize(body, { subjects }, false)
   const rows = body.slice(0, body.count)
@@ -53,7 +59,7 @@ describe('a lesson’s picture', { tags: 'long' }, () => {
   })
 
   it('keeps the filter below its decline, in the chapter above the submission', async () => {
-    const { excerpt, rows } = await pictureOf(1, 5)
+    const { excerpt, rows } = await pictureOf(1, 5, { more: [lastRowOf(filterInstalled('marathon'))] })
     expect(excerpt.chapter.label).toBe('The cluster starts')
     expect(labelsOf(excerpt.body.slice(0, Infinity)).join()).toMatch(
       /omitted,declines[^,]*,a filter is set for 120 s,2 rows omitted$/,
