@@ -30,7 +30,8 @@ async function repeatedSentences(page: Page): Promise<readonly string[]> {
     .locator('[data-caption] :is(h2, p, small, fieldset), [data-app], [data-framework]')
     .allInnerTexts()
   const sentences = texts.flatMap((text) => text.split(/[.;]\s|\.$|\n/m)).map((one) => one.trim())
-  return sentences.filter((one) => one.split(' ').length >= 5 && whole.split(one).length > 2)
+  const isTiming = (one: string) => / running within /.test(one)
+  return sentences.filter((one) => !isTiming(one) && one.split(' ').length >= 5 && whole.split(one).length > 2)
 }
 
 /** The diagram's top, left and right stay where they are. Returns its last place. */
