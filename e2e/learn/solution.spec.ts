@@ -42,10 +42,13 @@ for (const [kind, change] of Object.entries(SOLUTIONS)) {
 
     await mesoscope.run('command.present')
     await expect(page.locator('[data-presenting]')).toContainText('3 run.')
+    // The list of earlier parts keeps the first part's title.
+    const waiting = player.getByRole('heading', { name: '/web is waiting' })
+    await expect(waiting.first()).toBeVisible()
     for (let round = 0; round < 2; round += 1) {
       await page.keyboard.press('PageDown')
       await expect(player).toContainText('Well done: 4 run.', { timeout: 30_000 })
-      await expect(player).not.toContainText('/web is waiting')
+      await expect(waiting).toHaveCount(0)
       await page.keyboard.press('PageUp')
       await expect(player).toContainText(/\d run\./)
       await expect(player).not.toContainText('Well done')
