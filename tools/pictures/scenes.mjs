@@ -167,9 +167,10 @@ async function received({ page, url, lang, labels, save }) {
   const dialog = page.getByRole('dialog')
   await dialog.getByLabel(labels.runTitle, { exact: true }).fill(labels.question)
   await dialog.getByLabel(labels.note).fill(labels.remark)
-  // Share makes the link again after typing has stopped.
-  await page.waitForTimeout(3000)
-  const link = await dialog.getByLabel(labels.link, { exact: true }).inputValue()
+  const field = dialog.getByLabel(labels.link, { exact: true })
+  // The note was typed last, so a link that has it has the title too.
+  await page.waitForFunction((input) => input.value.includes('say='), await field.elementHandle())
+  const link = await field.inputValue()
   const screens = []
   for (const width of [1180, 390]) {
     const options = { viewport: { width, height: 720 }, locale: lang, reducedMotion: 'reduce', serviceWorkers: 'block' }
